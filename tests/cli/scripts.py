@@ -47,9 +47,9 @@ class Words(InFolder):
         self.assertEqual(places, sorted(places))
         self.assertNotRegex(done.stdout, r"(?m)^(\{|.*> )")
 
-    def unread(self) -> tuple["subprocess.Popen[bytes]", list[str]]:
-        """Returns a `serve --words` whose pipe is full, and the messages that a client has got through meanwhile."""
-        program = subprocess.Popen([CLI, "serve", "--words", "--speed", "100"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
+    def unread(self, form: str = "--words") -> tuple["subprocess.Popen[bytes]", list[str]]:
+        """Returns a `serve` whose pipe is full, and the messages that a client has got through meanwhile."""
+        program = subprocess.Popen([CLI, "serve", form, "--speed", "100"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
         self.addCleanup(program.communicate)
         self.addCleanup(program.kill)
         assert program.stdin and program.stdout
@@ -60,9 +60,14 @@ class Words(InFolder):
         return program, messages
 
     def test_an_unread_pipe_stops_neither_the_cluster_nor_a_signal(self) -> None:
-        program, _ = self.unread()
-        program.terminate()
-        self.assertEqual(program.wait(PATIENCE), 0)
+        for form in "--words", "--json":
+            program, _ = self.unread(form)
+            program.terminate()
+            self.assertEqual(program.wait(PATIENCE), 0)
+
+    def test_a_late_reader_gets_every_line_of_json(self) -> None:
+        program, _ = self.unread("--json")
+        self.assertEqual(program.communicate(b"quit\n", PATIENCE)[0].count(b'{"ok":true'), 3001)
 
     def test_a_late_reader_gets_every_line(self) -> None:
         program, messages = self.unread()
@@ -79,6 +84,30 @@ class Words(InFolder):
     def test_an_endless_file_of_zeros_is_refused(self) -> None:
         done = call("check", "/dev/zero")
         self.assertEqual((done.returncode, "binary data" in done.stderr), (2, True))
+
+    def test_an_endless_pipe_is_refused_at_its_first_wrong_line(self) -> None:
+        with subprocess.Popen([CLI, "check", "/dev/stdin"], stdin=subprocess.PIPE, stderr=subprocess.PIPE) as program:
+            assert program.stdin
+            with self.assertRaises(BrokenPipeError):
+                for _ in range(10_000):
+                    os.write(program.stdin.fileno(), b"{}\n" * 1000)
+            self.assertIn(b"not a trace", program.communicate(timeout=PATIENCE)[1])
+        self.assertEqual(program.returncode, 2)
+
+    def test_a_long_trace_in_a_pipe_is_checked_whole(self) -> None:
+        Path("s.flotilla").write_text("cluster 5\nrun 60s\n", encoding="utf-8")
+        call("run", "s.flotilla", "--engine", "pure", "--trace", "t")
+        self.assertGreater(Path("t").stat().st_size, 2 << 20)
+        done = call("check", "/dev/stdin", lines=Path("t").read_text(encoding="utf-8"))
+        self.assertEqual((done.returncode, done.stdout.replace("/dev/stdin", "t")), (0, call("check", "t").stdout))
+
+    def test_quit_waits_for_a_proposal(self) -> None:
+        done = call("serve", "--words", "--data", "d", lines='send first\npropose leader "hello"\nquit\n')
+        self.assertEqual((done.returncode, '"hello" is committed' in done.stdout, stored()), (0, True, ["first", "hello"]))
+
+    def test_a_table_refuses_arguments(self) -> None:
+        commits, status, commented = piped("commits --csv", "status S1", "status # now")
+        self.assertEqual(("--csv" in commits["error"], "S1" in status["error"], commented["ok"]), (True, True, True))
 
     def test_json_keeps_its_name_for_a_no_op_and_excludes_words(self) -> None:
         self.assertIn("(empty)", str(piped("send hello", "commits")))
@@ -193,6 +222,11 @@ class Notices(InFolder):
         _, address = self.background("--speed", "20")
         done = call("client", "--port", address, "--port", "7002")
         self.assertEqual((done.returncode, "--port is given more than once" in done.stderr, stored()), (2, True, []))
+
+    def test_render_refuses_a_scenario_for_another_engine(self) -> None:
+        Path("s.flotilla").write_text("engine etcd\ncluster 3\nrun 600ms\n", encoding="utf-8")
+        done = call("render", "s.flotilla", "--at", "500ms", "--out", "a.svg")
+        self.assertEqual((done.returncode, "engine etcd" in done.stderr, Path("a.svg").exists()), (2, True, False))
 
     def test_a_folder_as_input_is_said(self) -> None:
         self.start("sh", "-c", 'exec "$0" client "$1" < .', CLI, self.background()[1])

@@ -235,6 +235,11 @@ Result<Source> playScenario(const RenderOptions &options)
     auto script = loadScript(options.file);
     if (!script)
         return script.error();
+    if (const QString &named = script->engine.name; !named.isEmpty() && named != kBuiltInEngine)
+        return inputError(
+            QStringLiteral("%1 has the line \"engine %2\", but render plays only the built-in "
+                           "servers; render a trace of that run, or delete the line")
+                .arg(options.file, named));
     RunSetup setup = script->setup;
     if (options.seed)
         setup.seed = *options.seed;
@@ -242,9 +247,6 @@ Result<Source> playScenario(const RenderOptions &options)
     engine.keepTimeline();
     if (const auto started = engine.start(); !started)
         return started.error();
-    if (const QString &named = script->engine.name; !named.isEmpty() && named != kBuiltInEngine)
-        complain("the scenario names the engine " + named.toStdString()
-                 + ", but the picture shows simulated servers; render a trace to see that engine");
     std::vector<Film::Bookmark> bookmarks;
     const auto [ending, played] = playScript(*std::move(script), engine, [&](const Statement &line) {
         if (const auto *bookmark = line.as<line::Bookmark>())

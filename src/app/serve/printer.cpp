@@ -14,22 +14,27 @@ namespace flotilla {
 struct BackgroundPrinter::Queue {
     static constexpr std::size_t kMostLines = 2000;
 
-    void writeLinesTo(int descriptor)
+    struct Line {
+        std::string text;
+        int descriptor;
+    };
+
+    void writeLines()
     {
         std::unique_lock lock(mutex);
         while (true) {
             changed.wait(lock, [this] { return isClosed || !lines.empty(); });
             if (lines.empty())
                 break;
-            std::string text = std::move(lines.front());
+            auto [text, target] = std::move(lines.front());
             lines.pop_front();
             if (droppedLineCount > 0)
                 text.insert(0, "Lines left out while the output was held up: "
                                    + std::to_string(std::exchange(droppedLineCount, 0)) + ".\n");
             lock.unlock();
-            const bool isWritten = writeUnbuffered(descriptor, text);
+            const bool isWritten = writeUnbuffered(target, text);
             lock.lock();
-            hasFailed = hasFailed || !isWritten;
+            hasFailed = hasFailed || (!isWritten && target == descriptor);
         }
         isThreadDone = true;
         changed.notify_all();
@@ -51,7 +56,8 @@ struct BackgroundPrinter::Queue {
 
     std::mutex mutex;
     std::condition_variable changed;
-    std::deque<std::string> lines;
+    int descriptor = -1; ///< The descriptor of the printer's own stream.
+    std::deque<Line> lines;
     /// The number of lines that were dropped just before `lines.front()`.
     std::size_t droppedLineCount = 0;
     Backlog backlog = Backlog::DropOldest;
@@ -64,7 +70,8 @@ BackgroundPrinter::BackgroundPrinter(std::FILE *stream, Backlog backlog)
     : m_queue(std::make_shared<Queue>())
 {
     m_queue->backlog = backlog;
-    m_thread = std::thread(&Queue::writeLinesTo, m_queue, fileno(stream));
+    m_queue->descriptor = fileno(stream);
+    m_thread = std::thread(&Queue::writeLines, m_queue);
 }
 
 BackgroundPrinter::~BackgroundPrinter()
@@ -88,23 +95,24 @@ bool BackgroundPrinter::finish(const std::function<bool()> &isInterrupted)
     return !m_queue->hasFailed;
 }
 
-void BackgroundPrinter::print(const std::string &line)
+void BackgroundPrinter::print(const std::string &line, std::FILE *otherStream)
 {
     const std::lock_guard lock(m_queue->mutex);
     if (m_queue->backlog == Backlog::DropOldest && m_queue->lines.size() == Queue::kMostLines) {
         m_queue->lines.pop_front();
         ++m_queue->droppedLineCount;
     }
-    m_queue->lines.push_back(plainText(line) + '\n');
+    m_queue->lines.push_back({plainText(line) + '\n',
+                              otherStream != nullptr ? fileno(otherStream) : m_queue->descriptor});
     m_queue->changed.notify_all();
 }
 
 void BackgroundPrinter::writeRaw(std::string_view bytes)
 {
     const std::lock_guard lock(m_queue->mutex);
-    if (m_queue->lines.empty())
-        m_queue->lines.emplace_back();
-    m_queue->lines.back() += bytes;
+    if (m_queue->lines.empty() || m_queue->lines.back().descriptor != m_queue->descriptor)
+        m_queue->lines.push_back({{}, m_queue->descriptor});
+    m_queue->lines.back().text += bytes;
     m_queue->changed.notify_all();
 }
 

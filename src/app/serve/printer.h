@@ -10,8 +10,8 @@
 
 namespace flotilla {
 
-/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) or an unread
-/// pipe does not block print() or writeRaw().
+/// Prints output on its own thread, so that a blocked terminal (Ctrl+S) or an unread pipe does
+/// not block print() or writeRaw().
 class BackgroundPrinter {
 public:
     enum class Backlog : std::uint8_t {
@@ -25,8 +25,9 @@ public:
     BackgroundPrinter(const BackgroundPrinter &) = delete;
     BackgroundPrinter &operator=(const BackgroundPrinter &) = delete;
 
-    /// Queues one line. Control characters are escaped, as in say().
-    void print(const std::string &line);
+    /// Queues one line. Control characters are escaped, as in say(). With `otherStream`, the line
+    /// goes to that stream, but keeps its place among the printer's other lines.
+    void print(const std::string &line, std::FILE *otherStream = nullptr);
     /// Queues `bytes` after the lines queued so far, without escaping them or adding a newline.
     void writeRaw(std::string_view bytes);
     /// Waits until the queued lines are written, however long that takes. Returns false if a write

@@ -78,6 +78,17 @@ Index committableIndexOf(const ServerView &leader)
                : leader.status.commitIndex;
 }
 
+/// Returns true if `leader` can still commit an entry that no client waits for: a command of
+/// `propose`, or a change of members.
+bool hasUncommittedProposal(const ServerView &leader)
+{
+    for (Index index = committableIndexOf(leader); index > leader.status.commitIndex;
+         index = index.previous())
+        if (const Entry &entry = leader.log.at(index); entry.command && !entry.fromClient())
+            return true;
+    return false;
+}
+
 } // namespace
 
 ServeDialogue::ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
@@ -293,6 +304,12 @@ void ServeDialogue::quit()
         fastForwardWait();
         open = hasProgressed() ? unansweredOwnCommands(engine()) : 0;
     }
+    const auto hasCommittedProposals = [this] {
+        const ServerView *leader = connectedLeader();
+        return leader == nullptr || !hasUncommittedProposal(*leader);
+    };
+    startWait(hasCommittedProposals, [](const std::string &) {});
+    fastForwardWait();
     (void)m_drive.finish();
 }
 

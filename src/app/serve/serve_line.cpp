@@ -58,6 +58,10 @@ std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &
     if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
         // An assignment, such as `x=1` or `status = ok`.
         return makeSendLine({}, std::move(call));
+    if (typed.isVerbOneOf("status commits") && !typed.rest.isEmpty()
+        && !typed.rest.startsWith(u'#'))
+        return makeErrorLine(QStringLiteral("\"%1\" takes no arguments; leave out %2")
+                                 .arg(typed.verb, told(typed.rest)));
     if (typed.verb == u"status")
         return ServeLine{ServeLine::Show::Status};
     if (typed.verb == u"commits" || (typed.isVerbOneOf("logs log") && typed.rest.isEmpty()))

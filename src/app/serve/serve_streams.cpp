@@ -5,14 +5,14 @@
 
 namespace flotilla {
 
-ServeStreams::ServeStreams(ServeMode mode, bool printsStory) : m_mode(mode)
+ServeStreams::ServeStreams(ServeMode mode, bool printsStory)
+    : m_mode(mode), m_stdoutPrinter(stdout, isForPerson() ? BackgroundPrinter::Backlog::DropOldest
+                                                          : BackgroundPrinter::Backlog::KeepAll)
 {
     if (isForPerson() || (printsStory && !answersInWords()))
         m_stderrPrinter.emplace(stderr);
     if (isForPerson())
-        m_editor = LineEditor::open(m_stdoutPrinter.emplace(stdout));
-    else if (answersInWords())
-        m_stdoutPrinter.emplace(stdout, BackgroundPrinter::Backlog::KeepAll);
+        m_editor = LineEditor::open(m_stdoutPrinter);
     if (!m_editor)
         m_inputWithoutEditor = makeInputWithoutEditor();
 }
@@ -25,7 +25,7 @@ void ServeStreams::closeInput()
 
 bool ServeStreams::finishOutput(const std::function<bool()> &isInterrupted)
 {
-    return m_mode != ServeMode::Words || !m_stdoutPrinter || m_stdoutPrinter->finish(isInterrupted);
+    return isForPerson() || m_stdoutPrinter.finish(isInterrupted);
 }
 
 void ServeStreams::tell(const PrintedLines &lines)
@@ -33,11 +33,10 @@ void ServeStreams::tell(const PrintedLines &lines)
     for (const std::string &line : lines)
         if (m_editor)
             m_editor->print(line);
-        else if (m_stdoutPrinter)
-            m_stdoutPrinter->print(line);
+        else if (answersInWords())
+            m_stdoutPrinter.print(line);
         else
-            std::puts(line.c_str());
-    std::fflush(stdout);
+            m_stdoutPrinter.writeRaw(line + '\n');
 }
 
 void ServeStreams::printAnswer(const std::string &json, bool isResultVisible)
@@ -56,7 +55,7 @@ void ServeStreams::tellProblem(std::string_view why)
     else if (m_stderrPrinter)
         m_stderrPrinter->print(line);
     else
-        complain(why);
+        m_stdoutPrinter.print(line, stderr);
 }
 
 void ServeStreams::tellStory(Backend &backend, bool includesOpenStep)

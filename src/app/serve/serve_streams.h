@@ -28,12 +28,12 @@ public:
     /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
-    /// In ServeMode::Words, waits until all lines are written, and returns false if a write has
-    /// failed; see BackgroundPrinter::finish(). In the other modes, returns true at once.
+    /// Waits until all lines are written, and returns false if a write has failed; see
+    /// BackgroundPrinter::finish(). In ServeMode::Interactive, returns true at once.
     [[nodiscard]] bool finishOutput(const std::function<bool()> &isInterrupted);
 
-    /// Prints `lines` on standard output. Except in ServeMode::Json, a background thread writes
-    /// them, so the call does not block.
+    /// Prints `lines` on standard output. A background thread writes them, so the call does not
+    /// block.
     void tell(const PrintedLines &lines);
     /// Prints a JSON answer from Drive. If answersInWords(), humanReadableAnswer() converts it
     /// first. If that gives no lines, "ok" is printed, unless `isResultVisible` says that the user
@@ -48,8 +48,7 @@ private:
     ServeMode m_mode;
     /// Writes to standard error; empty unless the mode is interactive or the story goes there.
     std::optional<BackgroundPrinter> m_stderrPrinter;
-    /// Writes to standard output; empty in ServeMode::Json.
-    std::optional<BackgroundPrinter> m_stdoutPrinter;
+    BackgroundPrinter m_stdoutPrinter;
     /// The line editor; null if `m_inputWithoutEditor` reads the input instead.
     std::unique_ptr<LineEditor> m_editor;
     std::unique_ptr<InputSource> m_inputWithoutEditor;

@@ -9,13 +9,13 @@
 #include "own_raft/recording/recording_reader.h"
 #include "own_raft/recording_import.h"
 
-#include <QBuffer>
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -25,6 +25,8 @@ namespace flotilla {
 namespace {
 
 constexpr qint64 kBytesAtOnce = 1024 * 1024;
+/// The size of a pipe, until its end is reached.
+constexpr qint64 kUnknownSize = std::numeric_limits<qint64>::max();
 
 /// The lines of a file, read piece by piece: a trace may be larger than the memory.
 class FileLines final : public TraceLines {
@@ -35,25 +37,23 @@ public:
     {
         if (!m_file.open(QIODevice::ReadOnly))
             return cannotRead();
-        if (m_file.isSequential()) { // a pipe can be read once only
-            // Stop reading if the input begins with four NULs, because /dev/zero would never end.
-            // No trace begins like that in any encoding.
-            m_whole = m_file.read(kSniffedBytes);
-            if (!m_whole.startsWith(QByteArray(4, '\0')))
-                m_whole += m_file.readAll();
-            m_buffer.setBuffer(&m_whole);
-            m_buffer.open(QIODevice::ReadOnly);
-            m_source = &m_buffer;
-        }
-        m_size = m_source->size();
-        m_begin = m_source->peek(kSniffedBytes);
+        m_size = m_file.isSequential() ? kUnknownSize : m_file.size();
+        m_begin = m_file.peek(kSniffedBytes);
         return m_file.error() == QFileDevice::NoError ? Result<Done>(Done{}) : cannotRead();
     }
     [[nodiscard]] QByteArrayView beginning() const { return m_begin; }
 
     Result<Done> rewind() override
     {
-        if (!m_source->seek(0))
+        if (m_read == 0)
+            return Done{};
+        if (m_file.isSequential())
+            return Error{QCoreApplication::translate(
+                             "Trace", "%1: a pipe can be read only once; save the trace to a file")
+                             .arg(m_file.fileName())
+                             .toStdString(),
+                         Fault::BadInput};
+        if (!m_file.seek(0))
             return cannotRead();
         m_read = 0;
         m_input = TextInput(u'{');
@@ -92,10 +92,12 @@ private:
     {
         // A long line is searched for its end after each piece, so the pieces grow with it.
         const qint64 piece = std::max<qint64>(kBytesAtOnce, (m_text.size() - m_at) / 4);
-        const QByteArray bytes = m_source->read(std::min(piece, m_size - m_read));
+        const QByteArray bytes = m_file.read(std::min(piece, m_size - m_read));
         if (m_file.error() != QFileDevice::NoError)
             return cannotRead();
-        if (bytes.isEmpty())
+        if (bytes.isEmpty() && m_size == kUnknownSize)
+            m_size = m_read;
+        else if (bytes.isEmpty())
             return Error{QCoreApplication::translate(
                              "Trace", "%1: another program changed the file while it was being "
                                       "read; open it again when the program has finished")
@@ -120,9 +122,6 @@ private:
     }
 
     InputFile m_file;
-    QByteArray m_whole;
-    QBuffer m_buffer;
-    QIODevice *m_source = &m_file;
     QByteArray m_begin;
     qint64 m_size = 0; ///< when it was opened; what is added later is not read
     qint64 m_read = 0;
