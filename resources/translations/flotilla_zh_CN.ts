@@ -787,6 +787,10 @@
         <source>The editor for logs reads these lines differently. Write each like “S1: 1 1 2 crashed”.</source>
         <translation>日志编辑器对这些行有不同的解读。请把每一行写成“S1: 1 1 2 crashed”的形式。</translation>
     </message>
+    <message>
+        <source>&quot;%1&quot; has the answer %2 here, but %3 if the lesson is played alone, because an assignment has other defaults. For %3, write this in the lesson before you hand it out: %4</source>
+        <translation>“%1”在这里的答案是“%2”，单独运行该课程时却是“%3”，因为作业的默认值不同。要得到“%3”，请在分发之前在课程中写上：%4</translation>
+    </message>
 </context>
 <context>
     <name>Backends</name>
@@ -1039,28 +1043,68 @@
 <context>
     <name>ClientKeyWords</name>
     <message>
-        <source>does not exist</source>
-        <translation>不存在</translation>
-    </message>
-    <message>
-        <source>cannot be read (%1)</source>
-        <translation>无法读取（%1）</translation>
-    </message>
-    <message>
-        <source>does not hold a key of 64 hexadecimal digits</source>
-        <translation>不含由 64 位十六进制数字组成的密钥</translation>
-    </message>
-    <message>
-        <source>can be read by other users</source>
-        <translation>可被其他用户读取</translation>
-    </message>
-    <message>
-        <source>cannot be created (%1)</source>
-        <translation>无法创建（%1）</translation>
-    </message>
-    <message>
         <source>the key file %1 %2</source>
         <translation>密钥文件 %1 %2</translation>
+    </message>
+    <message>
+        <source>does not exist.</source>
+        <translation>不存在。</translation>
+    </message>
+    <message>
+        <source>cannot be read (%1). Check its owner and permissions.</source>
+        <translation>无法读取（%1）。请检查它的所有者和权限。</translation>
+    </message>
+    <message>
+        <source>does not hold a key of 64 hexadecimal digits. %1</source>
+        <translation>不含由 64 位十六进制数字组成的密钥。%1</translation>
+    </message>
+    <message>
+        <source>can be changed by other users. %1</source>
+        <translation>可被其他用户修改。%1</translation>
+    </message>
+    <message>
+        <source>Run chmod go-w on it, or keep it on a file system that has permissions.</source>
+        <translation>请对它执行 chmod go-w，或把它放在支持权限的文件系统上。</translation>
+    </message>
+    <message>
+        <source>can be read by other users. %1</source>
+        <translation>可被其他用户读取。%1</translation>
+    </message>
+    <message>
+        <source>cannot be created (%1). %2</source>
+        <translation>无法创建（%1）。%2</translation>
+    </message>
+    <message>
+        <source>its folder cannot be made</source>
+        <translation>无法创建它所在的文件夹</translation>
+    </message>
+    <message>
+        <source>its file system opens every file to other users</source>
+        <translation>它所在的文件系统对其他用户开放所有文件</translation>
+    </message>
+    <message>
+        <source>Delete that file, and a cluster will create a new key.</source>
+        <translation>删除该文件后，集群会创建新的密钥。</translation>
+    </message>
+    <message>
+        <source>Give --key another file; serve creates a missing one.</source>
+        <translation>请为 --key 指定另一个文件；文件不存在时，serve 会创建它。</translation>
+    </message>
+    <message>
+        <source>Give --key a file in another folder, which must exist.</source>
+        <translation>请为 --key 指定另一个文件夹中的文件，该文件夹必须已存在。</translation>
+    </message>
+    <message>
+        <source>Set HOME to your home folder, or start serve with --key FILE.</source>
+        <translation>请把 HOME 设为你的主文件夹，或用 --key FILE 启动 serve。</translation>
+    </message>
+    <message>
+        <source>Set XDG_DATA_HOME to another folder of yours, or start serve with --key FILE.</source>
+        <translation>请把 XDG_DATA_HOME 设为你的另一个文件夹，或用 --key FILE 启动 serve。</translation>
+    </message>
+    <message>
+        <source>Check that folder, or start serve with --key FILE.</source>
+        <translation>请检查该文件夹，或用 --key FILE 启动 serve。</translation>
     </message>
 </context>
 <context>
@@ -2089,6 +2133,10 @@
     <message>
         <source>another program probably has it open, and would have to close it first</source>
         <translation>可能有另一个程序打开了该文件，需要先在那里关闭它</translation>
+    </message>
+    <message>
+        <source>%1 is not replaced, because its copy %2 cannot be written: %3. Choose another name or place.</source>
+        <translation>未替换 %1，因为无法写入它的副本 %2：%3。请另选名称或位置。</translation>
     </message>
 </context>
 <context>
@@ -8094,6 +8142,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>One more try follows.</source>
         <translation>随后还有一次尝试。</translation>
     </message>
+    <message>
+        <source>It ignores a redirect to %1, which twice gave no answer.</source>
+        <translation>它不理会指向 %1 的重定向，因为该服务器两次都没有回复。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>
@@ -11468,10 +11520,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
 <context>
     <name>SavedRunWords</name>
     <message>
-        <source>%1 is not replaced, because its copy %2 cannot be written: %3. Choose another name or place.</source>
-        <translation>未替换 %1，因为无法写入它的副本 %2：%3。请另选名称或位置。</translation>
-    </message>
-    <message>
         <source>%1 cannot be written: %2. Choose another place.</source>
         <translation>无法写入 %1：%2。请另选一个位置。</translation>
     </message>
@@ -12076,10 +12124,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>未作为服务器读取：第 %1 行。</translation>
     </message>
     <message>
-        <source>Remarks are not read: line %1.</source>
-        <translation>未读取的备注：第 %1 行。</translation>
-    </message>
-    <message>
         <source>Two readings fit. Taken: %1. The other: %2.</source>
         <translation>有两种读法。已采用：%1。另一种：%2。</translation>
     </message>
@@ -12122,6 +12166,22 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>The numbers before the colons count the entries, so each is an index. Write the term in its place, as in [1:put a] [1:put b]. If they are terms, delete the space after each colon.</source>
         <translation>冒号前的数字是条目的序号，因此都是索引。请在该位置写出任期，例如 [1:put a] [1:put b]。如果它们是任期，请删除每个冒号后的空格。</translation>
+    </message>
+    <message>
+        <source>The numbers below “%1” are read as servers, and those beside it as indexes.</source>
+        <translation>“%1”下方的数字被解读为服务器，旁边的数字被解读为索引。</translation>
+    </message>
+    <message>
+        <source>The lines begin with numbers that count up, so they may be indexes. Each line is read as a server.</source>
+        <translation>各行开头的数字逐一递增，因此可能是索引。这里把每一行解读为一台服务器。</translation>
+    </message>
+    <message>
+        <source>Columns are not read: %1.</source>
+        <translation>未读取的列：%1。</translation>
+    </message>
+    <message>
+        <source>Remarks are not read: %1 in line %2.</source>
+        <translation>未读取的备注：第 %2 行的 %1。</translation>
     </message>
 </context>
 <context>
@@ -12704,6 +12764,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>must be RequestVote, RequestVoteReply, AppendEntriesReply or InstallSnapshotReply</source>
         <translation>必须是 RequestVote、RequestVoteReply、AppendEntriesReply 或 InstallSnapshotReply</translation>
+    </message>
+    <message>
+        <source>%1: a pipe can be read only once; save the trace to a file</source>
+        <translation>%1：管道只能读取一次；请把跟踪内容保存为文件</translation>
     </message>
 </context>
 <context>
@@ -16215,12 +16279,12 @@ Double-click: continue this branch</source>
         <translation>新的记录开始了。之前的记录连同其分支和书签已移至 %1。</translation>
     </message>
     <message>
-        <source>The ports for clients stay closed, because %1. Delete that file or make its folder writable. serve also takes --key FILE.</source>
-        <translation>客户端端口保持关闭，因为%1。请删除该文件，或让它所在的文件夹可写。serve 也接受 --key FILE。</translation>
-    </message>
-    <message>
         <source>The last start in this folder was interrupted before anything was stored, so a new run begins.</source>
         <translation>上次在此文件夹中启动时被中断，尚未存储任何内容，因此开始一次新的运行。</translation>
+    </message>
+    <message>
+        <source>The ports for clients stay closed, because %1</source>
+        <translation>客户端端口保持关闭，因为%1</translation>
     </message>
 </context>
 <context>
