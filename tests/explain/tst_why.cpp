@@ -143,7 +143,7 @@ void TestWhy::saysOfEachAnswerWhatTheCoreSaid()
                 heard.verdict == Verdict::StaleTerm || heard.verdict == Verdict::AlreadyVoted
                 || heard.verdict == Verdict::LogBehind || heard.verdict == Verdict::NoSuchEntry
                 || heard.verdict == Verdict::TermMismatch;
-            QCOMPARE(no, isNo);
+            QVERIFY2(no == isNo, all(told).c_str());
             ++asked;
             refused += isNo ? 1 : 0;
         }

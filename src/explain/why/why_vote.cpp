@@ -83,7 +83,9 @@ void WhyTeller::handled(At at, const Passage &passage, const RequestVote &reques
     std::string text;
     const bool later = request.lastLogTerm != was.log.lastTerm();
     const bool isBehind = endOf(request) < endOf(was.log);
-    if (granted && isBehind)
+    // A second copy of the request finds votedFor set already, and by then the voter may have
+    // entries from this candidate. That copy is refused, unless the rule is off.
+    if (granted && isBehind && (!vote || brokenAt(at, voter).contains(Rule::UpToDate)))
         return tellWithElection(
             phrase("Why",
                    "%1 voted for %2 in term %3 although its own log is newer. It ends at entry "
