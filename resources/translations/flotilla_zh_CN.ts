@@ -8143,8 +8143,8 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>随后还有一次尝试。</translation>
     </message>
     <message>
-        <source>It ignores a redirect to %1, which twice gave no answer.</source>
-        <translation>它不理会指向 %1 的重定向，因为该服务器两次都没有回复。</translation>
+        <source>It ignores a redirect to %1, where it has timed out twice.</source>
+        <translation>它不理会指向 %1 的重定向，因为在那里已经超时两次。</translation>
     </message>
 </context>
 <context>

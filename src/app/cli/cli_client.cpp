@@ -26,8 +26,10 @@ struct ClientChoices {
                             QStringLiteral("The port, instead of the first argument."),
                             QStringLiteral("P")};
     QCommandLineOption key =
-        cliOption("key", "File with the key of a cluster that was started with --key, or by "
-                         "another user.", "FILE");
+        cliOption("key",
+                  "File with the key of a cluster that was started with --key, or by "
+                  "another user.",
+                  "FILE");
 };
 
 struct WantedClient {
@@ -118,10 +120,10 @@ public:
     ClientSession(const WantedClient &wanted, const Result<RunKey> &key)
         : m_where(wanted.where), m_client(wanted.port, key ? *key : RunKey::forClients({}))
     {
-        const QString whyRefused =
-            key ? QStringLiteral("it has another key than the key file %1.")
-                      .arg(ClientKeyFile(wanted.keyFile).name())
-                : QStringLiteral("it needs a key, and ") + QString::fromStdString(key.error().message);
+        const QString whyRefused = key ? QStringLiteral("it has another key than the key file %1.")
+                                             .arg(ClientKeyFile(wanted.keyFile).name())
+                                       : QStringLiteral("it needs a key, and ")
+                                             + QString::fromStdString(key.error().message);
         QObject::connect(&m_client, &OutsideClient::keyRefused, &m_loop, [this, whyRefused] {
             m_failure = whyRefused
                         + QStringLiteral(" Add --key FILE with the cluster's key file, or a copy "
@@ -267,9 +269,9 @@ void sendInputLines(ClientSession &session)
             session.refuseSize("line " + std::to_string(number),
                                "more than " + std::to_string(kMaxInputLine));
         else if (line->flaw != InputLine::Flaw::None)
-            session.leaveOut("line "
-                             + std::to_string(number + static_cast<std::size_t>(line->skippedLineCount))
-                             + " is not sent: " + line->flawWords().toStdString());
+            session.leaveOut(
+                "line " + std::to_string(number + static_cast<std::size_t>(line->skippedLineCount))
+                + " is not sent: " + line->flawWords().toStdString());
         else if (!text.empty())
             session.send(isTyped ? typedCommand(text) : typedCall(text));
     }
@@ -282,8 +284,11 @@ int runClient(const QStringList &arguments)
     const ClientChoices choices;
     CliVerb verb = clientVerb(choices);
     static const QRegularExpression dashedText(QStringLiteral("-+[^-a-zA-Z].*"));
-    if (const qsizetype at = arguments.mid(0, arguments.indexOf(u"--")).indexOf(dashedText); at >= 0)
-        return fail(verb.wrong(QStringLiteral("\"%1\" begins like an option. To send this text, put -- before it").arg(arguments[at])));
+    if (const qsizetype at = arguments.mid(0, arguments.indexOf(u"--")).indexOf(dashedText);
+        at >= 0)
+        return fail(verb.wrong(
+            QStringLiteral("\"%1\" begins like an option. To send this text, put -- before it")
+                .arg(arguments[at])));
     if (const auto code = verb.start(arguments, "client [options] [HOST:]PORT [--] [\"TEXT\"]"))
         return *code;
     const qsizetype optionsEnd = arguments.indexOf(u"--");

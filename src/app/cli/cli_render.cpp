@@ -24,7 +24,8 @@ namespace {
 
 struct RenderChoices {
     QCommandLineOption at = cliOption(
-        "at", "Draw the cluster at this time: 183250us, 50ms, 1.5s, 50 (milliseconds), or end.", "T");
+        "at", "Draw the cluster at this time: 183250us, 50ms, 1.5s, 50 (milliseconds), or end.",
+        "T");
     QCommandLineOption from =
         cliOption("from", "Draw an animation that starts at this time (default: 0).", "T");
     QCommandLineOption to =
@@ -140,9 +141,9 @@ std::optional<Error> readLook(const CliVerb &render, const RenderChoices &choice
     const auto match = form.match(render.value(choices.size));
     film.size = QSize(match.captured(1).toInt(), match.captured(2).toInt());
     if (!match.hasMatch())
-        return render.mustBe(choices.size,
-                             QStringLiteral("WIDTHxHEIGHT in pixels, at most %1 each, such as 960x640")
-                                 .arg(Film::kMostSide));
+        return render.mustBe(
+            choices.size, QStringLiteral("WIDTHxHEIGHT in pixels, at most %1 each, such as 960x640")
+                              .arg(Film::kMostSide));
     const auto theme = themeIn(render, choices.theme);
     const auto scale = numberIn(render, choices.scale, 0.25, 8);
     const auto pace = render.value(choices.pace) == u"auto"
@@ -248,10 +249,11 @@ Result<Source> playScenario(const RenderOptions &options)
     if (const auto started = engine.start(); !started)
         return started.error();
     std::vector<Film::Bookmark> bookmarks;
-    const auto [ending, played] = playScript(*std::move(script), engine, [&](const Statement &line) {
-        if (const auto *bookmark = line.as<line::Bookmark>())
-            bookmarks.push_back({{engine.timeline().end() - 1, engine.now()}, bookmark->text});
-    });
+    const auto [ending, played] =
+        playScript(*std::move(script), engine, [&](const Statement &line) {
+            if (const auto *bookmark = line.as<line::Bookmark>())
+                bookmarks.push_back({{engine.timeline().end() - 1, engine.now()}, bookmark->text});
+        });
     if (!played)
         say(stderr, played.error().message);
     return Source{engine.timeline(), exitCode(ending), engine.violations(), std::move(bookmarks)};

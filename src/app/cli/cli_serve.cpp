@@ -56,7 +56,8 @@ struct ServeChoices {
     QCommandLineOption trace =
         cliOption("trace", "Write a trace to this file, one JSON object per line.", "OUT.ndjson");
     QCommandLineOption story = cliOption(
-        "story", "Tell the story on standard error. At a terminal, it is told without this option.");
+        "story",
+        "Tell the story on standard error. At a terminal, it is told without this option.");
     QCommandLineOption json =
         cliOption("json", "Answer in JSON at a terminal too, without a prompt, and continue after "
                           "the end of the input.");
@@ -314,19 +315,19 @@ Result<int> runService(const WantedService &wanted)
 int runServe(const QStringList &arguments)
 {
     const ServeChoices choices;
-    CliVerb verb(
-        QStringLiteral("serve"), choices.all(),
-        QStringLiteral("Runs a cluster in real time, with a port for external clients at each "
-                       "server (see flotilla-cli client).\n"
-                       "It reads send TEXT, commits, status, help, and scenario commands such as "
-                       "\"crash leader\" from standard input.\n"
-                       "At a terminal, it tells what happens. Elsewhere, it answers each line "
-                       "with a line of JSON, unless you add --words.\n"
-                       "send and quit wait for answers, \"crash leader\" for an election, and piped "
-                       "status and commits for both.\n"
-                       "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
-                       "Exit code: 1 a piped line has failed or a message has no answer, 2 wrong "
-                       "usage, 3 a safety property was violated, 4 disk or network error."));
+    CliVerb verb(QStringLiteral("serve"), choices.all(),
+                 QStringLiteral(
+                     "Runs a cluster in real time, with a port for external clients at each "
+                     "server (see flotilla-cli client).\n"
+                     "It reads send TEXT, commits, status, help, and scenario commands such as "
+                     "\"crash leader\" from standard input.\n"
+                     "At a terminal, it tells what happens. Elsewhere, it answers each line "
+                     "with a line of JSON, unless you add --words.\n"
+                     "send and quit wait for answers, \"crash leader\" for an election, and piped "
+                     "status and commits for both.\n"
+                     "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
+                     "Exit code: 1 a piped line has failed or a message has no answer, 2 wrong "
+                     "usage, 3 a safety property was violated, 4 disk or network error."));
     verb.setExamples("  flotilla-cli serve --data demo\n"
                      "      start three servers; then type: send hello\n"
                      "  flotilla-cli serve --data demo --resume\n"

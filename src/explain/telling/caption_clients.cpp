@@ -27,7 +27,7 @@ std::string CaptionWriter::reasonOf(const fact::SentCommand &sent) const
         return phrase("News", "No answer came from %1 in time.").arg(name(sent.triedServer));
     if (sent.cause == Cause::NamedLeaderTried)
         return (sent.hasTimedOutTwice
-                    ? phrase("News", "It ignores a redirect to %1, which twice gave no answer.")
+                    ? phrase("News", "It ignores a redirect to %1, where it has timed out twice.")
                     : phrase("News", "It ignores a redirect to %1, which it has tried."))
             .arg(name(sent.triedServer));
     switch (sent.obstacle) {

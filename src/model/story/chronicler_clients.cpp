@@ -97,10 +97,10 @@ void Chronicler::handleSentRequest(const Message &message)
 }
 
 /// Records that `client` retries its command with the serial number `op`. While there is a working
-/// leader, up to three retries get captions, since the next server may well answer. Without a
-/// working leader, at most one retry gets a caption. The first ignored redirect gets one too,
-/// unless a summary has begun. Further retries may be summarised. The count restarts with each
-/// command, and after a change such as a fault or a new leader.
+/// leader, up to three retries get captions, since the next server may well answer. So does the
+/// first ignored redirect, unless a summary has begun. Without a working leader, at most one retry
+/// gets a caption. Further retries may be summarised. The count restarts with each command, and
+/// after a change such as a fault or a new leader.
 void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent)
 {
     using Cause = fact::FailedRetries::Cause;
@@ -117,7 +117,8 @@ void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCo
             add(client, std::move(sent), false);
         return;
     }
-    const bool isFirstIgnoredRedirect = sent.cause == fact::SentCommand::Cause::NamedLeaderTried
+    const bool isFirstIgnoredRedirect = isLed
+                                        && sent.cause == fact::SentCommand::Cause::NamedLeaderTried
                                         && !rounds.hasIgnoredRedirect && !rounds.hasSummaryStep;
     if (isFirstIgnoredRedirect
         || (!isExplainedByRedirect

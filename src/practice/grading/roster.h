@@ -19,7 +19,7 @@ public:
         MoodleWorksheet, ///< Moodle's grading worksheet for one assignment.
     };
     struct Student {
-        /// The name as written in the roster, but withoutListSyntax(); an id if the row has no name.
+        /// The roster's name after withoutListSyntax(), or an id if the row has no name.
         QString name;
         /// The name as a student would type it: "Ada Lovelace" for "Lovelace, Ada". Names in
         /// Chinese or Korean script keep the family name first.

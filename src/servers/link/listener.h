@@ -19,8 +19,8 @@ class QTcpServer;
 
 namespace flotilla {
 
-/// Most connections at one door whose other end has not proved yet that it belongs there. A low limit
-/// of open files lowers this number.
+/// Most connections at one door whose other end has not proved yet that it belongs there.
+/// A low limit of open files lowers this number.
 inline constexpr std::size_t kMaxStrangers = 64;
 /// How long they have for it, and how long even where others wait for their place.
 inline constexpr std::chrono::seconds kStrangerPatience{2};

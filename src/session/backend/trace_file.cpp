@@ -71,7 +71,8 @@ public:
             const bool isOver = m_read == m_size;
             // Behind a CR at the end of a piece there may be the LF that belongs to it.
             const bool isWhole = cut.hasEnd && (cut.length < rest.size() || rest.back() == '\n');
-            if (isWhole || (isOver && !rest.empty()) || rest.size() > TraceReader::mostBytesOf(rest)) {
+            if (isWhole || (isOver && !rest.empty())
+                || rest.size() > TraceReader::mostBytesOf(rest)) {
                 m_at += static_cast<qsizetype>(cut.length);
                 return std::optional(cut.line);
             }
@@ -165,15 +166,17 @@ bool isRecordingFile(const QString &fileName)
         QStringLiteral("\\A\\s*\\{[^\\n]*\"schema\"\\s*:\\s*\"flotilla-raft/"));
     InputFile file(fileName);
     return file.open(QIODevice::ReadOnly) && !file.isSequential()
-           && header.match(QString::fromUtf8(TextInput(u'{').decode(file.read(kSniffedBytes)))).hasMatch();
+           && header.match(QString::fromUtf8(TextInput(u'{').decode(file.read(kSniffedBytes))))
+                  .hasMatch();
 }
 
 Result<std::vector<RaftRecording>> loadRecordings(const QStringList &fileNames)
 {
     RecordingReader reader;
     for (const QString &fileName : fileNames) {
-        const auto read = withLines(
-            fileName, [&](TraceLines &lines) { return reader.read(lines, fileName.toStdString()); });
+        const auto read = withLines(fileName, [&](TraceLines &lines) {
+            return reader.read(lines, fileName.toStdString());
+        });
         if (!read)
             return read.error();
     }
