@@ -150,8 +150,13 @@ const Moment &Timeline::Reading::goOn()
     }
     const std::uint64_t step = std::uint64_t{head} >> kSeqStepShift;
     m_state.seq += step < kLongSeqStep ? step : m_in.number();
-    if (head & kHasMarks)
-        m_moment.marks |= Marks::ofBits(static_cast<std::uint16_t>(m_in.number()));
+    if (head & kHasMarks) {
+        const std::uint64_t marks = m_in.number();
+        m_moment.marks |= Marks::ofBits(static_cast<std::uint16_t>(marks));
+        for (std::uint64_t ended = marks >> kEndedRepeatsShift; ended > 0; --ended)
+            if (FlightState *flight = m_state.flights.find(m_in.small()))
+                flight->repeated = 0;
+    }
     if (head & kHasRows)
         m_state.ledgerRows += m_in.small();
     m_moment.number = m_chunk.first + m_count++;
@@ -286,8 +291,8 @@ MessagePtr Timeline::messageOf(const FlightState &flight) const
 MessageView Timeline::viewOf(const FlightState &flight) const
 {
     const auto arrives = flight.arrives.isNever() ? std::nullopt : std::optional(flight.arrives);
-    return {flight.id,     messageOf(flight), flight.sent, arrives,
-            flight.doomed, flight.delay,      flight.flown};
+    return {flight.id,     messageOf(flight), flight.sent,  arrives,
+            flight.doomed, flight.delay,      flight.flown, flight.repeated};
 }
 
 ClusterView Timeline::Reading::view() const

@@ -35,6 +35,18 @@ constexpr std::uint8_t kArrives = 8;
 constexpr std::uint8_t kDoomed = 16;
 constexpr std::uint8_t kLost = 32;
 constexpr std::uint8_t kOtherTerm = 64;
+constexpr std::uint8_t kRepeated = 128; ///< The number FlightState::repeated follows.
+
+// The receiver's byte of a message that a turn sends has room for the usual values of that number.
+constexpr std::uint8_t kRepeatsAll = 128;
+constexpr std::uint8_t kRepeatsAllButLast = 64;
+static_assert(kEndpoints <= kRepeatsAllButLast);
+
+/// Returns the value of FlightState::repeated for a message that is a repeat.
+std::uint32_t mostRepeatedIn(const FlightState &flight)
+{
+    return flight.kind == MessageKind::AppendEntries ? flight.b : 1;
+}
 
 std::uint8_t byteOf(std::optional<NodeId> id)
 {
@@ -489,10 +501,18 @@ void writeSend(ByteWriter &out, const FlightState &flight, bool lost, const Stat
     const Expected expected = expectedOf(flight.from, state);
     const bool arrives = !flight.arrives.isNever();
     const bool otherTerm = flight.term != expected.term;
+    const std::uint32_t fresh = mostRepeatedIn(flight) - flight.repeated;
+    const unsigned usual = flight.repeated == 0 || fresh > 1 ? 0
+                           : fresh == 0                      ? kRepeatsAll
+                                                             : kRepeatsAllButLast;
+    const bool hasCount = flight.repeated > 0 && usual == 0;
     out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(flight.kind) | (arrives ? kArrives : 0)
                                        | (flight.doomed ? kDoomed : 0) | (lost ? kLost : 0)
-                                       | (otherTerm ? kOtherTerm : 0)));
-    out.byte(flight.to.value);
+                                       | (otherTerm ? kOtherTerm : 0)
+                                       | (hasCount ? kRepeated : 0)));
+    if (hasCount)
+        out.number(flight.repeated);
+    out.byte(static_cast<std::uint8_t>(flight.to.value | usual));
     if (arrives)
         out.number(static_cast<std::uint64_t>((flight.arrives - state.now).micros));
     if (otherTerm)
@@ -519,11 +539,17 @@ std::optional<Sent> readSend(ByteReader &in, NodeId from, const State &state)
     flight.sent = state.now;
     flight.doomed = (head & kDoomed) != 0;
     sent.lost = (head & kLost) != 0;
-    flight.to.value = in.byte();
+    if (head & kRepeated)
+        flight.repeated = static_cast<std::uint16_t>(in.number());
+    const std::uint8_t to = in.byte();
+    flight.to.value = to % kRepeatsAllButLast;
     if (head & kArrives)
         flight.arrives = state.now + Duration{static_cast<std::int64_t>(in.number())};
     flight.term = head & kOtherTerm ? Term{in.number()} : expected.term;
     readBody(in, flight, expected);
+    if (to >= kRepeatsAllButLast)
+        flight.repeated =
+            static_cast<std::uint16_t>(mostRepeatedIn(flight) - (to & kRepeatsAll ? 0 : 1));
     return sent;
 }
 
@@ -531,7 +557,10 @@ void writeFlight(ByteWriter &out, const FlightState &flight, Instant now)
 {
     out.need(kMostBytesOfOne);
     out.byte(static_cast<std::uint8_t>(static_cast<unsigned>(flight.kind)
-                                       | (flight.doomed ? kDoomed : 0)));
+                                       | (flight.doomed ? kDoomed : 0)
+                                       | (flight.repeated > 0 ? kRepeated : 0)));
+    if (flight.repeated > 0)
+        out.number(flight.repeated);
     out.number(flight.id);
     out.byte(flight.from.value);
     out.byte(flight.to.value);
@@ -549,6 +578,8 @@ FlightState readFlight(ByteReader &in, Instant now)
     const std::uint8_t head = in.byte();
     flight.kind = static_cast<MessageKind>(head & 7);
     flight.doomed = (head & kDoomed) != 0;
+    if (head & kRepeated)
+        flight.repeated = static_cast<std::uint16_t>(in.number());
     flight.id = in.small();
     flight.from.value = in.byte();
     flight.to.value = in.byte();

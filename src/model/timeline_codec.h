@@ -122,6 +122,9 @@ inline constexpr std::size_t kMostBytesOfOne = 512;
 enum class MomentKind : std::uint8_t { Timer, Message, Loss, Act, Begin };
 inline constexpr std::uint8_t kKindBits = 7;
 inline constexpr std::uint8_t kHasMarks = 8;
+/// The number that kHasMarks announces has the marks in its low bits. The bits from this one on count
+/// the ids that follow it: those of the messages that are no repeats any more.
+inline constexpr unsigned kEndedRepeatsShift = 16;
 inline constexpr std::uint8_t kHasRows = 16;
 /// Its top bits say how far the trace's seq went on, unless that is kLongSeqStep or more.
 inline constexpr unsigned kSeqStepShift = 5;

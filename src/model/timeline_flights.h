@@ -32,6 +32,7 @@ struct FlightState {
     bool doomed = false;
     /// Small fields of a reply, such as voteGranted, success or the outcome.
     std::uint8_t bits = 0;
+    std::uint16_t repeated = 0; ///< See MessageView::repeated.
     Term term;
     Instant sent;
     /// The known or estimated arrival time; Instant::never() for a held message whose delivery time

@@ -97,10 +97,16 @@ void TimelineRecorder::endMoment(std::uint64_t seq, NodeId who)
     m_state.seq = seq;
     const auto kind = static_cast<Kind>(m_out[m_head] & kKindBits);
     Marks marks = m_marks;
-    if (!m_marks.empty()) {
+    if (std::exchange(m_reviewsRepeats, false))
+        m_repeats.review(repeatScene(), m_endedRepeats);
+    if (!m_marks.empty() || !m_endedRepeats.empty()) {
         m_out[m_head] |= kHasMarks;
-        m_out.number(m_marks.bits());
+        m_out.number(m_marks.bits() | std::uint64_t{m_endedRepeats.size()} << kEndedRepeatsShift);
         m_marks = {};
+        for (const std::uint32_t id : std::exchange(m_endedRepeats, {})) {
+            m_out.need(kMostBytesOfFrame);
+            m_out.number(id);
+        }
     }
     if (m_rows > 0) {
         m_out[m_head] |= kHasRows;
@@ -151,6 +157,7 @@ void TimelineRecorder::begin(const RunFacts &facts, const std::vector<LedgerRow>
     }
     for (const MessageView &message : facts.inFlight)
         m_state.flights.add(describe(factsOf(message)));
+    m_repeats.begin(repeatScene());
     beginMoment(Kind::Begin, facts.now);
     endMoment(facts.seq, {});
 }
@@ -195,6 +202,12 @@ void TimelineRecorder::goOn(const Timeline &before, std::uint64_t number, const 
             m_logs.know(Names::clientId(static_cast<std::uint8_t>(i)), m_open[i]);
         }
     takeNames(facts.names);
+    m_repeats.begin(repeatScene());
+}
+
+RepeatFinder::Scene TimelineRecorder::repeatScene()
+{
+    return {m_state, *m_latestLinks.front().table, m_logs};
 }
 
 void TimelineRecorder::takeNames(const Names &names)
@@ -282,7 +295,13 @@ void TimelineRecorder::sent(const SentFacts &message)
 {
     if (!m_inTurn)
         return; // an action is looked at when it is done
-    const FlightState flight = describe(message);
+    FlightState flight = describe(message);
+    const Message *const previous =
+        std::exchange(m_lastSent, message.lost ? nullptr : message.message.get());
+    if (m_traits.showsFields && message.message.get() != previous) {
+        flight.repeated = m_repeats.noteSent(repeatScene(), flight, message.lost);
+        m_reviewsRepeats |= RepeatFinder::needsReview(repeatScene(), flight, message.lost);
+    }
     writeSend(m_out, flight, message.lost, m_state);
     m_state.lastId = flight.id;
     if (!message.lost)
@@ -294,6 +313,7 @@ void TimelineRecorder::endTurn(std::uint64_t seq)
     m_out.need(kMostBytesOfFrame);
     writeNoMoreSends(m_out);
     m_inTurn = false;
+    m_lastSent = nullptr;
     endMoment(seq, m_who);
 }
 
@@ -304,6 +324,7 @@ void TimelineRecorder::lost(std::uint32_t messageId, Instant now, std::uint64_t 
     FlightState *flight = m_state.flights.find(messageId);
     FLOTILLA_INVARIANT(flight != nullptr, "what is lost was in flight");
     const NodeId to = flight->to;
+    m_reviewsRepeats = RepeatFinder::needsReview(repeatScene(), *flight, true);
     Flights::remove(*flight);
     endMoment(seq, to);
 }
@@ -585,19 +606,34 @@ bool TimelineRecorder::actedOnFlights(const RunFacts &facts, const OpenCommands 
     });
     m_out.need(kMostBytesOfFrame);
     m_out.number(0);
-    const auto firstNew = std::ranges::find_if(
-        facts.inFlight, [&](const MessageView &message) { return message.id > m_state.lastId; });
-    m_out.number(static_cast<std::uint64_t>(facts.inFlight.end() - firstNew));
-    std::for_each(firstNew, facts.inFlight.end(), [&](const MessageView &message) {
-        const FlightState flight = describe(factsOf(message));
-        writeFlight(m_out, flight, facts.now);
-        m_state.flights.add(flight);
-    });
+    addFlightsOfAction(facts.inFlight);
     m_out.need(kMostBytesOfFrame);
     m_out.number(facts.lastId - m_state.lastId);
     m_state.lastId = facts.lastId;
     m_handled.clear();
     return changed;
+}
+
+void TimelineRecorder::addFlightsOfAction(const std::vector<MessageView> &inFlight)
+{
+    const auto firstNew = std::ranges::upper_bound(inFlight, m_state.lastId, {}, &MessageView::id);
+    std::vector<FlightState> added;
+    for (auto message = firstNew; message != inFlight.end(); ++message)
+        added.push_back(describe(factsOf(*message)));
+    // A new reply may stand in for the older message that the action has delivered.
+    m_repeats.review(repeatScene(), m_endedRepeats, added);
+    m_out.number(added.size());
+    for (auto message = firstNew; FlightState & flight : added) {
+        const auto isOriginal = [&message](const MessageView &older) {
+            return older.message == message->message;
+        };
+        if (flight.repeated > 0
+            && (!m_traits.showsFields || std::any_of(inFlight.begin(), message, isOriginal)))
+            flight.repeated = 0;
+        writeFlight(m_out, flight, m_state.now);
+        m_state.flights.add(flight);
+        ++message;
+    }
 }
 
 // For readers

@@ -3,6 +3,7 @@
 #include "core/effects.h"
 #include "model/timeline.h"
 #include "model/timeline_codec.h"
+#include "model/timeline_repeats.h"
 
 #include <array>
 #include <memory>
@@ -111,6 +112,9 @@ private:
     void takeOptions(const std::vector<RaftOptions> &options);
     void actedOnServers(const RunFacts &facts, NodeId &who);
     [[nodiscard]] bool actedOnFlights(const RunFacts &facts, const timeline::OpenCommands &open);
+    [[nodiscard]] timeline::RepeatFinder::Scene repeatScene();
+    /// Adds the messages that an action has sent to the state, and writes them.
+    void addFlightsOfAction(const std::vector<MessageView> &inFlight);
     [[nodiscard]] std::size_t bytes() const;
 
     NodeSet m_voters;
@@ -120,6 +124,7 @@ private:
     std::shared_ptr<const Names> m_names;
     timeline::State m_state; ///< as the bytes tell it
     LogHistory m_logs;
+    timeline::RepeatFinder m_repeats;
 
     // The chunk at hand.
     TimelineChunk m_chunk; ///< but for its bytes
@@ -138,6 +143,9 @@ private:
     bool m_linksChanged = false;
     std::uint32_t m_rows = 0;             ///< of the ledger, written in it
     std::vector<std::uint32_t> m_handled; ///< messages, within the action at hand
+    const Message *m_lastSent = nullptr;  ///< in this turn, if it is in flight; a duplicate shares it
+    bool m_reviewsRepeats = false;        ///< a fault may have ended repeats
+    std::vector<std::uint32_t> m_endedRepeats;
 
     Series<CommandPtr> m_commands;
     std::vector<QueuedFacts> m_queued;

@@ -14,6 +14,12 @@ bool MessageView::operator==(const MessageView &other) const
                || (message && other.message && *message == *other.message));
 }
 
+bool MessageView::isRepeat() const
+{
+    const auto *request = std::get_if<AppendEntries>(&message->body);
+    return repeated > 0 && (request == nullptr || repeated == request->entries.size());
+}
+
 const ServerView *leaderAmong(const std::vector<ServerView> &servers)
 {
     const ServerView *found = nullptr;

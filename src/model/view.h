@@ -122,13 +122,18 @@ struct MessageView {
     /// None: it waits until told to be delivered.
     std::optional<Instant> arrives;
     bool doomed = false; ///< its receiver was down when it was sent: it will be lost
-    // Only views from a Timeline have these two.
+    // Only views from a Timeline have these three.
     Duration delay = {}; ///< by which actions have put off its arrival
     Duration flown = {}; ///< the part of its flight that was over by then
+    /// Of an AppendEntries: the number of its first entries that only repeat an earlier copy. Of its
+    /// reply: 1 if an earlier reply under way confirms as much. See timeline::RepeatFinder.
+    std::uint32_t repeated = 0;
 
+    /// True for an AppendEntries all of whose entries are repeated, and for a repeated reply.
+    [[nodiscard]] bool isRepeat() const;
     /// True if it is held, or has reached a receiver that does not handle it yet.
     [[nodiscard]] bool waitsAt(Instant now) const { return !arrives || *arrives < now; }
-    /// Compares all but delay and flown, whoever holds the message.
+    /// Compares all but delay, flown and repeated, whoever holds the message.
     bool operator==(const MessageView &other) const;
 };
 
