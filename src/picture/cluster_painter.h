@@ -20,6 +20,12 @@ struct MarkedEntry {
     Index index;
 };
 
+/// The marks of the logs that appear only at some times.
+struct PassingMarks {
+    bool nextIndex = false;
+    bool compared = false;
+};
+
 /// What of the user's doings shows in a picture.
 struct PaintOptions {
     Changes changed;                   ///< what changed a moment ago
@@ -46,6 +52,9 @@ struct PaintOptions {
     QStringList timeouts;    ///< by server: those that a question gives, such as "150 ms"
     std::vector<QRectF> buttons; ///< that lie on the picture; its texts keep clear of them
     RealParts real;              ///< only on the screen, and only for the live run
+    /// For an animation: the marks that any of its frames has. The legend then lists those in each
+    /// frame, so that its words do not change.
+    std::optional<PassingMarks> fixedLegend;
     /// The part that is painted again, in the layout's coordinates; empty: all. The caller clips.
     QRegion exposed;
 

@@ -1,9 +1,11 @@
 #include "picture/entry_tag.h"
 
+#include "core/key_value.h"
 #include "picture/geometry.h"
 #include "picture/layout.h"
 #include "picture/lettering.h"
 #include "picture/stage/stage_words.h"
+#include "picture/text_cuts.h"
 
 #include <QPolygonF>
 
@@ -16,29 +18,43 @@ namespace {
 
 // Widths, in multiples of a tag's font size.
 constexpr qreal kTagPadding = 0.6;
-/// A tag's box may be this wide even on a short link. See MessageSizes::widest for long links.
-constexpr qreal kWidestTagOnShortLink = 6.4;
-/// A tag lists two entries only if the estimated width of their text is at most this many times the
-/// font size. A wider tag could cover the whole link between two neighbouring servers.
-constexpr qreal kWidestEntryPair = 4.9;
+constexpr qreal kWidestTag = 6.4; ///< Not counting EntryTag::more.
+constexpr qreal kWidestFirstWord = 3.9;
+constexpr qreal kWidestCutWord = 3.1; ///< About five letters, without the ellipsis.
+constexpr qreal kShortestLinkForTags = 3.2;
 
-/// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text
-/// names only the last command: "… x=3". If no entry has a command, it names the first entry.
-QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
+/// Returns the first word of `sentence`, without quotes and final punctuation. A long word is cut.
+QString firstWordOf(QStringView sentence)
 {
-    const std::size_t count = request.entries.size();
-    const auto textOf = [&](std::size_t place) {
-        return entryText(view, request.entries[place], request.prevLogIndex.plus(place + 1), log);
-    };
-    if (count == 1)
-        return textOf(0);
-    QString both = textOf(0) + QStringLiteral(", ") + textOf(1);
-    if (count == 2 && roughWidthOf(both) <= kWidestEntryPair)
-        return both;
-    std::size_t named = count - 1;
-    while (named > 0 && !request.entries[named].command)
-        --named;
-    return kEarlierEntries.toString() + textOf(named);
+    if (sentence.size() > 2 && sentence.startsWith(u'"') && sentence.endsWith(u'"'))
+        sentence = sentence.mid(1, sentence.size() - 2).trimmed();
+    QStringView word = sentence.left(kLongestLabel);
+    word = word.left(word.indexOf(u' '));
+    while (word.size() > 1 && QStringView(u",.:;!?\"").contains(word.back()))
+        word.chop(1);
+    while (word.size() > 1 && word.front() == u'"')
+        word = word.mid(1);
+    if (roughWidthOf(word.toString()) <= kWidestFirstWord)
+        return word.toString();
+    // A script without spaces can end after any character, so it needs no ellipsis.
+    const QString mark = isInUnspacedScript(word.front()) ? QString() : QStringLiteral("…");
+    const TextCuts cuts(word);
+    qsizetype end = cuts.extendedToGraphemes({0, 1}).to;
+    for (qsizetype at = end + 1; roughWidthOf(word.left(at).toString()) <= kWidestCutWord; ++at)
+        if (!cuts.splitsGrapheme(at))
+            end = at;
+    return word.left(end).toString() + mark;
+}
+
+/// Returns a text such as "x=1", "no-op", or the first word of a sentence. It is never empty.
+QString entryTagText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
+{
+    QString text = entryText(view, entry, at, log);
+    const bool isSentence = entry.command && !entry.configuration() && keyLengthOf(text) == 0
+                            && (text.startsWith(u'"') || !callIn(entry.value()));
+    if (isSentence)
+        text = firstWordOf(text);
+    return text.isEmpty() ? QStringLiteral("…") : text;
 }
 
 /// Returns the triangular pointer of a box centred at (0, 0). The first vertex is the tip.
@@ -61,25 +77,30 @@ qreal tagFontSizeIn(const ClusterLayout &layout)
 
 } // namespace
 
-qreal EntryTag::usualWidthIn(const ClusterLayout &layout)
+bool EntryTag::fitsOn(const ClusterLayout &layout, qreal linkLength)
 {
-    return kWidestTagOnShortLink * tagFontSizeIn(layout);
+    return linkLength >= kShortestLinkForTags * tagFontSizeIn(layout);
 }
 
-EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view, const Message &message)
+EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view,
+                      const MessageView &flight)
 {
-    const auto *request = std::get_if<AppendEntries>(&message.body);
-    const ServerView *sender = view.server(message.from);
-    if (!layout.namesEntries || request == nullptr || request->entries.empty() || sender == nullptr
-        || !sender->traits.showsFields)
+    const auto *request = std::get_if<AppendEntries>(&flight.message->body);
+    const ServerView *sender = view.server(flight.message->from);
+    if (!layout.namesEntries || request == nullptr || request->entries.empty() || flight.isRepeat()
+        || sender == nullptr || !sender->traits.showsFields)
         return {};
+    const std::size_t count = request->entries.size();
     EntryTag tag;
-    tag.text = entryTagText(view, *request, sender->log);
+    tag.text =
+        entryTagText(view, request->entries.back(), request->prevLogIndex.plus(count), sender->log);
     tag.type = tagFontSizeIn(layout);
-    const qreal widest = std::max(usualWidthIn(layout), layout.message.widest);
-    tag.size =
-        QSizeF(std::min((std::max(roughWidthOf(tag.text), 1.0) + kTagPadding) * tag.type, widest),
-               1.5 * tag.type);
+    if (const std::size_t others = count - flight.repeated - 1; others > 0) {
+        tag.more = QStringLiteral("+%1").arg(others);
+        tag.moreWidth = (roughWidthOf(tag.more) + kTagPadding / 2) * tag.type;
+    }
+    const qreal width = std::min(std::max(roughWidthOf(tag.text), 1.0) + kTagPadding, kWidestTag);
+    tag.size = QSizeF(width * tag.type + tag.moreWidth, 1.5 * tag.type);
     return tag;
 }
 

@@ -1,5 +1,6 @@
 #include "picture/film.h"
 
+#include "explain/comparisons.h"
 #include "explain/telling/step_clock.h"
 #include "formats/files/held_files.h"
 #include "model/time_text.h"
@@ -119,11 +120,28 @@ std::vector<Film::Shot> shotsInSteps(const Film &film)
     return all;
 }
 
+/// Returns the marks that the logs have in any of the `shots` of `film`.
+PassingMarks passingMarksIn(const Film &film, const std::vector<Film::Shot> &shots)
+{
+    PassingMarks marks;
+    if (!film.isStage || film.diagram)
+        return marks;
+    for (std::size_t i = 0; i < shots.size() && !marks.nextIndex; ++i) {
+        if (i > 0 && shots[i].moment == shots[i - 1].moment)
+            continue;
+        const ClusterView view = film.timeline.at(shots[i].moment);
+        marks.nextIndex = view.leader() != nullptr && !logProbesOf(view, *view.leader()).empty();
+        marks.compared = marks.compared || marks.nextIndex || !entriesDecidingVotes(view).empty();
+    }
+    return marks;
+}
+
 /// Draws its frames one after the other.
 class Projector {
 public:
     explicit Projector(const Film &film)
-        : m_film(film), m_shots(film.shots()), m_stageTheme(film.stageTheme())
+        : m_film(film), m_shots(film.shots()), m_stageTheme(film.stageTheme()),
+          m_passingMarks(passingMarksIn(film, m_shots))
     {
     }
 
@@ -160,6 +178,7 @@ private:
         if (!shot.bookmark.isEmpty())
             content.headline = withBookmark(std::move(content.headline), shot.bookmark.toStdString());
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now - Instant{}, 3)));
+        content.marks.fixedLegend = m_passingMarks;
         content.hasDiagramKey = m_film.diagram.has_value();
         const StageLayout layout = stageLayoutIn(m_film, view, m_stageTheme);
         std::optional<Diagram> diagram;
@@ -193,6 +212,7 @@ private:
     const Film &m_film;
     std::vector<Film::Shot> m_shots;
     Theme m_stageTheme;
+    PassingMarks m_passingMarks;
     MovingPicture m_picture;
     StagePainter m_stage;
     DiagramMaker m_diagrams;

@@ -4,12 +4,10 @@
 #include "picture/lettering.h"
 #include "picture/stage/stage_words.h"
 
-#include <QtMath>
-
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <numbers>
+#include <tuple>
 
 namespace flotilla {
 
@@ -86,15 +84,21 @@ Lane laneForText(const ClusterLayout &layout, const Message &message, const Mess
     return {lane.p1() + place.heading * more, lane.p2() - place.heading * more};
 }
 
-/// Returns the width of `tag` when its message is `away` pixels from the sender's centre. The
-/// sender's links diverge, so a wide tag can grow with that distance without covering the tags on
-/// the neighbouring links. It grows in steps, up to its full width.
-qreal tagWidthAt(qreal away, const EntryTag &tag, const ClusterLayout &layout)
+/// True for a heartbeat, a repeat, and a reply that tells its leader nothing new.
+bool isRoutineMessage(const ClusterView &view, const MessageView &flight)
 {
-    const qreal apart = 2 * away * qSin(std::numbers::pi / 2 / static_cast<qreal>(layout.servers.size()));
-    const qreal step = tag.type * 3;
-    return std::min(tag.size.width(),
-                    std::max(EntryTag::usualWidthIn(layout), std::floor(apart / step) * step));
+    const Message &message = *flight.message;
+    if (flight.isRepeat() || isHeartbeat(message))
+        return true;
+    const auto *reply = std::get_if<AppendEntriesReply>(&message.body);
+    const ServerView *from = view.server(message.from);
+    const ServerView *to = view.server(message.to);
+    if (reply == nullptr || !reply->success || from == nullptr || to == nullptr
+        || !from->traits.showsFields)
+        return false;
+    const bool stillLeads = to->leads() && to->status.currentTerm == message.term;
+    return reply->matchIndex
+           <= (stillLeads ? to->status.matchIndex[from->id.value] : from->status.commitIndex);
 }
 
 /// Puts a stack at the first free place in its receiver's half: on its lane, else beside it.
@@ -136,7 +140,8 @@ std::map<std::pair<NodeId, NodeId>, MessageStack> stacksOf(const ClusterView &vi
             continue;
         const Message &message = *flight.message;
         const auto *append = std::get_if<AppendEntries>(&message.body);
-        const bool hasCommand = message.from.isClient() || (append && !append->entries.empty());
+        const bool hasCommand =
+            message.from.isClient() || (append && !append->entries.empty() && !flight.isRepeat());
         MessageStack &stack = stacks[{message.from, message.to}];
         const bool hasHigherTerm = message.term > view.inFlight[stack.top].message->term;
         if (stack.count++ == 0 || (flight.arrives && (hasCommand || hasHigherTerm)))
@@ -157,15 +162,14 @@ MessagePlace placeMessage(const ClusterLayout &layout, const ClusterView &view, 
     MessagePlace place;
     place.index = index;
     place.heading = headingOf(layout.centreOf(to) - layout.centreOf(from));
-    place.tag = EntryTag::of(layout, view, *flight.message);
+    place.tag = EntryTag::of(layout, view, flight);
+    place.isSmall = isRoutineMessage(view, flight);
     place.hasText = from.isClient() || !place.tag.text.isEmpty();
     const Lane lane = laneForText(layout, *flight.message, place);
     if (flight.arrives && stacked < 2) {
         const Instant start = flight.sent + flight.delay; // it stands still for its delay
         const QPointF centre =
             messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown));
-        if (!place.tag.text.isEmpty())
-            place.tag.size.setWidth(tagWidthAt(distance(layout.centreOf(from), centre), place.tag, layout));
         putAt(place, centre, layout, flight);
     } else {
         place.waits = true;
@@ -323,6 +327,7 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
         MessagePlace &place = places.emplace_back(*stack.place);
         place.index = i;
         place.isBuried = i != stack.top;
+        place.isSmall = isRoutineMessage(view, flight);
     }
     return places;
 }
@@ -330,7 +335,7 @@ std::vector<MessagePlace> placeMessages(const ClusterLayout &layout, const Clust
 void sortFromBelow(std::vector<MessagePlace> &places)
 {
     std::ranges::sort(places, {}, [](const MessagePlace &place) {
-        return std::pair(place.hasText, place.index);
+        return std::tuple(place.hasText, !place.isSmall, place.index);
     });
 }
 

@@ -37,8 +37,8 @@ struct MessageSizes {
     qreal across = 0;
     /// The minimum size of the capsule that shows a client's command. A capsule is never rotated.
     QSizeF capsule;
-    /// The width up to which a message may grow to show its text, in pixels. On short links, this
-    /// value can be less than a message's usual width; the message then keeps its usual width.
+    /// The width up to which a capsule may grow to show its command, in pixels. On short links, this
+    /// value can be less than the capsule's minimum width, which then applies.
     qreal widest = 0;
     bool operator==(const MessageSizes &) const = default;
 };
@@ -54,7 +54,8 @@ struct ClusterLayout {
     qreal readingSize = 0;   ///< of type, in pixels
     bool linksTell = true;   ///< the signs of links have room for words
     bool clientsTell = true; ///< the clients' boxes have room for a second line
-    bool namesEntries = true; ///< false: an AppendEntries shows indexes, as commands do not matter
+    /// False: an AppendEntries shows indexes, since commands do not matter or tokens do not fit.
+    bool namesEntries = true;
     bool isEnlarged = false;  ///< the user wants large type, so the texts fill the servers
     std::vector<ServerPlace> servers;
     std::vector<ClientPlace> clients;
@@ -120,6 +121,7 @@ struct MessagePlace {
     bool waits = false;      ///< in a stack beside its receiver: held, or not handled yet
     bool isBuried = false;   ///< under another message of its stack
     bool hasText = false;    ///< a tag or a command
+    bool isSmall = false;    ///< a heartbeat, a repeat, or a reply without news
     std::size_t stacked = 1; ///< the number of messages in its stack
     TurnedBox figure;
     EntryTag tag; ///< of a buried message: that of the top one
@@ -134,7 +136,7 @@ struct MessagePlace {
 /// are left out.
 [[nodiscard]] std::vector<MessagePlace> placeMessages(const ClusterLayout &layout,
                                                       const ClusterView &view, Instant at);
-/// Sorts messages as they are drawn, the lowest first. Those with a text lie on the others.
+/// Sorts messages as they are drawn, the lowest first. Small ones lie below, those with a text on top.
 void sortFromBelow(std::vector<MessagePlace> &places);
 
 } // namespace flotilla

@@ -5,6 +5,7 @@
 #include "picture/text.h"
 
 #include <algorithm>
+#include <span>
 
 namespace flotilla {
 
@@ -15,15 +16,20 @@ constexpr qreal kLegendType = 0.88;
 constexpr qreal kLegendLine = 1.6;
 constexpr qreal kLegendGap = 1.2;
 
-QString legendWords(LegendItem item, bool isShort, const QString &leader)
+/// How far the words are shortened. Each step includes those before it.
+enum class LegendBrevity { None, Term, Variables, Dashed };
+
+QString legendWords(LegendItem item, LegendBrevity brevity, const QString &leader)
 {
+    const bool isShort = brevity >= LegendBrevity::Variables;
     switch (item) {
     case LegendItem::Committed:
-        return Text::tr("committed");
+        return Text::tr("solid: committed");
     case LegendItem::Uncommitted:
-        return Text::tr("not committed");
+        return brevity == LegendBrevity::Dashed ? Text::tr("dashed: not", "follows \"solid: committed\"")
+                                                : Text::tr("dashed: not committed");
     case LegendItem::EntryTerm:
-        return isShort ? Text::tr("term") : Text::tr("digit and colour: term");
+        return brevity >= LegendBrevity::Term ? Text::tr("term") : Text::tr("digit and colour: term");
     case LegendItem::OnDisk:
         return Text::tr("on disk");
     case LegendItem::InCache:
@@ -57,32 +63,17 @@ qreal signWidth(LegendItem item, qreal em)
     return em * 2.1;
 }
 
-/// Draws an entry in the colour of the last committed term. If entries of an earlier term are
-/// committed too, draws one of each, so that no single colour seems to mean "committed".
-void drawCommitmentSign(const Drawing &drawing, const QRectF &cell, bool isCommitted)
-{
-    const Log &log = drawing.view.history.committed;
-    const Term last = std::max(Term{1}, log.lastTerm());
-    const Term earlier = log.has(log.lastIndex())
-                             ? log.termAt(log.firstIndexOfTermAt(log.lastIndex()).previous())
-                             : Term{};
-    if (earlier == Term{} || earlier == last)
-        return drawEntryShape(drawing, cell, last, isCommitted);
-    const qreal shift = cell.width() * 0.55;
-    drawEntryShape(drawing, cell.adjusted(0, 0, -shift, 0), earlier, isCommitted);
-    drawEntryShape(drawing, cell.adjusted(shift, 0, 0, 0), last, isCommitted);
-}
-
 void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
 {
     const qreal em = drawing.layout.readingSize;
     const qreal half = em * 0.52;
     const QRectF cell(at - QPointF(em * 0.75, em * 0.5), QSizeF(em * 1.5, em));
     const QRectF bar = cell.adjusted(0, em * 0.3, 0, -em * 0.3);
+    const Term term = std::max(Term{1}, drawing.view.history.committed.lastTerm());
     switch (item) {
     case LegendItem::Committed:
     case LegendItem::Uncommitted:
-        return drawCommitmentSign(drawing, cell, item == LegendItem::Committed);
+        return drawEntryShape(drawing, cell, term, item == LegendItem::Committed);
     case LegendItem::EntryTerm:
         drawEntryShape(drawing, cell, Term{1}, true);
         return drawing.lettering.draw(at, QStringLiteral("1"), {em * 0.8, true},
@@ -102,7 +93,7 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     case LegendItem::MatchIndex:
         return drawMatchIndexMark(drawing, at, half);
     case LegendItem::Compared:
-        return drawComparedFrame(drawing, cell);
+        return drawComparedFrame(drawing, cell.adjusted(2, 2, -2, -2));
     case LegendItem::NextIndex:
         return drawNextIndexMark(drawing, at, em * 0.34);
     }
@@ -130,19 +121,22 @@ std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const Legend
 
 } // namespace
 
-void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect, const QString &leader)
+void drawLegend(const Drawing &drawing, std::vector<LegendItem> items, const QRectF &rect, const QString &leader)
 {
     const qreal em = drawing.layout.readingSize;
     QStringList words;
-    for (const LegendItem item : items)
-        words << legendWords(item, false, leader);
-    std::vector<QPointF> places = legendPlaces(drawing, items, words, rect);
-    // Shorten only the term if the others fit, so that they neither change nor move for its sake.
-    if (places.size() < items.size()) {
-        const std::size_t first = items[places.size()] == LegendItem::EntryTerm ? places.size() : 0;
-        for (std::size_t i = first; i < items.size(); ++i)
-            words[static_cast<qsizetype>(i)] = legendWords(items[i], true, leader);
+    std::vector<QPointF> places;
+    for (const LegendBrevity brevity :
+         {LegendBrevity::None, LegendBrevity::Term, LegendBrevity::Variables, LegendBrevity::Dashed}) {
+        if (brevity == LegendBrevity::Dashed) // the term is the first to be left out
+            std::ranges::stable_partition(
+                items, [](LegendItem item) { return item != LegendItem::EntryTerm; });
+        words.clear();
+        for (const LegendItem item : items)
+            words << legendWords(item, brevity, leader);
         places = legendPlaces(drawing, items, words, rect);
+        if (places.size() == items.size())
+            break;
     }
     for (std::size_t i = 0; i < places.size(); ++i) {
         const qreal sign = signWidth(items[i], em);

@@ -2,7 +2,7 @@
 
 #include "picture/painters.h"
 
-#include <span>
+#include <vector>
 
 namespace flotilla {
 
@@ -23,8 +23,8 @@ enum class LegendItem {
 };
 
 /// Draws the items that fit into the rectangle, line by line. Where room is short, variables
-/// have only their names. EntryTerm is shortened first, and must be the last of `items`.
+/// have only their names. EntryTerm is shortened first, and left out first.
 /// `leader` names the leader whose matchIndex is shown, and may be empty.
-void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect, const QString &leader = {});
+void drawLegend(const Drawing &drawing, std::vector<LegendItem> items, const QRectF &rect, const QString &leader = {});
 
 } // namespace flotilla

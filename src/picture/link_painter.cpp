@@ -137,8 +137,13 @@ void drawLinkMarks(const Drawing &drawing)
             return;
         const qreal lane = layout.message.across + 1.5;
         const QLineF line = layout.linkLine(link->from, link->to, lane);
-        drawing.painter.setPen(
-            QPen(colour, width * drawing.theme.lineScale, Qt::SolidLine, Qt::RoundCap));
+        QPen pen(colour, width * drawing.theme.lineScale, Qt::SolidLine, Qt::RoundCap);
+        if (!drawing.view.links.isUp(link->from, link->to)) { // dotted red, as every cut link
+            pen.setColor(drawing.theme.alarm);
+            pen.setCapStyle(Qt::FlatCap);
+            pen.setDashPattern({1.6, 2.4});
+        }
+        drawing.painter.setPen(pen);
         drawing.painter.drawLine(line);
         drawArrowHead(drawing.painter, line.p2(), headingOf(line.p2() - line.p1()), 5 + 2 * width,
                       colour);

@@ -1,7 +1,6 @@
 #include "picture/geometry.h"
 #include "picture/marks.h"
 #include "picture/painters.h"
-#include "picture/shortening.h"
 #include "picture/stage/stage_words.h"
 
 #include <algorithm>
@@ -66,61 +65,38 @@ struct Shape {
     std::size_t below = 0;      ///< the number of its boxes that are not above this figure
     EntryTag tag = {};
     bool isBare = false;  ///< a command without room for its text
-    bool isQuiet = false; ///< a reply that is drawn as small as a heartbeat
+    bool isQuiet = false; ///< as MessagePlace::isSmall
 };
-
-/// True for a reply that tells its leader nothing new, as that to a heartbeat.
-bool isRoutineReply(const ClusterView &view, const Message &message)
-{
-    const auto *reply = std::get_if<AppendEntriesReply>(&message.body);
-    const ServerView *from = view.server(message.from);
-    const ServerView *to = view.server(message.to);
-    if (reply == nullptr || !reply->success || from == nullptr || to == nullptr
-        || !from->traits.showsFields)
-        return false;
-    const bool stillLeads = to->leads() && to->status.currentTerm == message.term;
-    return reply->matchIndex
-           <= (stillLeads ? to->status.matchIndex[from->id.value] : from->status.commitIndex);
-}
 
 /// The text on a tag, or on a client's command.
 struct FigureText {
     QString text;
     Lettering::Type type;
 
-    [[nodiscard]] static FigureText of(const Drawing &drawing, const Message &message,
-                                       const EntryTag &tag)
+    /// Returns the command of `message`, a client's request, shortened to fit into its capsule.
+    [[nodiscard]] static FigureText ofCommand(const Drawing &drawing, const Message &message)
     {
         const auto *request = std::get_if<ClientRequest>(&message.body);
-        if (request == nullptr)
-            return ofTag(drawing, tag);
         const QSizeF size = capsuleOf(drawing.layout, message);
+        const qreal width = size.width() - size.height() * 0.3;
         const Lettering::Type type{drawing.layout.readingSize * 0.92};
-        const QString text =
-            request->command ? wholeCommandText(request->command->text) : QString();
-        return fitted(drawing, text, type, size.width() - size.height() * 0.3);
+        const QString whole =
+            request && request->command ? wholeCommandText(request->command->text) : QString();
+        if (drawing.lettering.fits(whole, type, width))
+            return {whole, type};
+        return {drawing.lettering.fittedAmong(whole, recentCommandTexts(drawing.view), type, width),
+                type};
     }
 
     /// Returns the whole text if it fits in a slightly smaller font, and otherwise shortens it.
     [[nodiscard]] static FigureText ofTag(const Drawing &drawing, const EntryTag &tag)
     {
-        const qreal width = tag.size.width() - 2;
+        const qreal width = tag.size.width() - tag.moreWidth - 2;
         const qreal least = std::max(8.0, tag.type * 0.8);
         for (Lettering::Type type{tag.type}; type.pixels >= least; --type.pixels)
             if (drawing.lettering.fits(tag.text, type, width))
                 return {tag.text, type};
-        return fitted(drawing, tag.text, {tag.type}, width);
-    }
-
-    [[nodiscard]] static FigureText fitted(const Drawing &drawing, const QString &whole,
-                                           Lettering::Type type, qreal width)
-    {
-        if (drawing.lettering.fits(whole, type, width))
-            return {whole, type};
-        QStringList set = recentCommandTexts(drawing.view);
-        if (whole.startsWith(kEarlierEntries))
-            set = withEachOf(whole, whole.mid(kEarlierEntries.size()), set);
-        return {drawing.lettering.fittedAmong(whole, set, type, width), type};
+        return {drawing.lettering.fittedAmong(tag.text, {tag.text}, {tag.type}, width), {tag.type}};
     }
 
     [[nodiscard]] TurnedBox boxAt(QPointF centre, Lettering &lettering) const
@@ -132,20 +108,18 @@ struct FigureText {
     }
 };
 
-/// A wide figure whose text would be covered shrinks to the plain sign of its kind. room: has all
-/// that lies above the messages.
-void shrinkCovered(const Drawing &drawing, std::vector<MessagePlace> &places, Room room)
+/// A client's command whose text would be covered shrinks to a plain capsule. room: has all that
+/// lies above the messages.
+void shrinkCoveredCommands(const Drawing &drawing, std::vector<MessagePlace> &places, Room room)
 {
     const MessageSizes &sizes = drawing.layout.message;
     for (auto place = places.rbegin(); place != places.rend() && place->hasText; ++place) {
-        const bool isTag = !place->tag.text.isEmpty();
-        const FigureText text =
-            FigureText::of(drawing, *drawing.view.inFlight[place->index].message, place->tag);
-        if (!room.isFree(text.boxAt(place->centre, drawing.lettering), 1)) {
+        const Message &message = *drawing.view.inFlight[place->index].message;
+        if (message.from.isClient()
+            && !room.isFree(
+                FigureText::ofCommand(drawing, message).boxAt(place->centre, drawing.lettering), 1)) {
             place->hasText = false;
-            place->tag = {};
-            place->figure = {place->centre, isTag ? place->heading : QPointF(1, 0),
-                             sizes.along + 1.3, sizes.across + 1};
+            place->figure = {place->centre, {1, 0}, sizes.along + 1.3, sizes.across + 1};
         }
         room.take(place->figure);
     }
@@ -175,7 +149,7 @@ public:
             m_drawing, look(), boxAround(m_centre, {2 * reach, 2 * reach}),
             [this](const Drawing &on) { MessagePainter(on, m_message, m_figure).drawFigure(); });
         if (const auto *append = std::get_if<AppendEntries>(&m_message.body);
-            append != nullptr && !append->entries.empty())
+            append != nullptr && !append->entries.empty() && !m_figure.isQuiet)
             writeIndex(*append);
         else if (const auto *request = std::get_if<RequestVote>(&m_message.body))
             write(m_centre, QStringLiteral("?"), {m_half * (request->preVote ? 0.9 : 1.25), true},
@@ -190,7 +164,7 @@ public:
         if (length < 1)
             return;
         const bool client = m_message.from.isClient();
-        const QColor colour = client ? m_theme.quiet : m_theme.termColour(m_message.term);
+        const QColor colour = client ? m_theme.quiet : m_theme.termEdge(m_message.term);
         const QSizeF capsule = capsuleSize();
         const qreal from = client ? std::min(std::abs(m_heading.x()) * capsule.width() / 2
                                                  + std::abs(m_heading.y()) * capsule.height() / 2,
@@ -215,7 +189,7 @@ private:
     {
         const std::size_t told = std::visit(
             Overload{
-                [](const AppendEntries &request) { return std::size_t{request.entries.empty()}; },
+                [this](const AppendEntries &) { return std::size_t{size() < 1}; },
                 [this](const AppendEntriesReply &reply) {
                     return std::size_t{reply.success} | std::size_t{m_figure.isQuiet} << 1;
                 },
@@ -293,13 +267,18 @@ private:
                                  qRound(m_heading.y() * 1024), m_doomed,
                                  m_figure.mark ? m_figure.mark->rgba() : 0),
                     tag.bounds(m_centre, m_heading).adjusted(-6, -6, 6, 6), paint);
-        writeText(ink.ink);
-    }
-
-    void writeText(const QColor &ink)
-    {
-        const FigureText words = FigureText::of(m_drawing, m_message, m_figure.tag);
-        write(m_centre, words.text, words.type, ink);
+        const FigureText words = FigureText::ofTag(m_drawing, tag);
+        m_drawing.lettering.draw(m_centre - QPointF(tag.moreWidth / 2, 0), words.text, words.type,
+                                 ink.ink);
+        if (tag.more.isEmpty())
+            return;
+        // The line keeps "x=1" and "+2" from reading as a sum.
+        const QPointF border = m_centre + QPointF(tag.size.width() / 2 - tag.moreWidth, 0);
+        const QPointF half(0, tag.size.height() / 2);
+        m_painter.setPen(QPen(ink.rim, ink.rimWidth, Qt::SolidLine, Qt::FlatCap));
+        m_painter.drawLine(border - half, border + half);
+        m_drawing.lettering.draw(border + QPointF(tag.moreWidth / 2, 0), tag.more,
+                                 {std::max(8.0, tag.type * 0.88)}, ink.ink);
     }
 
     /// Writes "3" or "3–5"; if that is too long, "…" and the last digits of the last index.
@@ -389,8 +368,10 @@ private:
         const Ink look{m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.ink),
                        inkOnFaded(m_theme.paper), m_doomed ? 1.6 : 0, 0};
         capsule(size, look);
-        if (!m_figure.isBare)
-            writeText(look.ink);
+        if (m_figure.isBare)
+            return;
+        const FigureText words = FigureText::ofCommand(m_drawing, m_message);
+        write(m_centre, words.text, words.type, look.ink);
     }
 
     void drawBody(const ClientReply &reply)
@@ -516,9 +497,9 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
     for (MessagePlace &raised : std::vector(places)) {
         if (!raised.isBuried)
             continue;
-        const Message &message = *drawing.view.inFlight[raised.index].message;
-        raised.tag = EntryTag::of(drawing.layout, drawing.view, message);
-        raised.hasText = message.from.isClient() || !raised.tag.text.isEmpty();
+        const MessageView &flight = drawing.view.inFlight[raised.index];
+        raised.tag = EntryTag::of(drawing.layout, drawing.view, flight);
+        raised.hasText = flight.message->from.isClient() || !raised.tag.text.isEmpty();
         std::erase_if(places, [&raised](const MessagePlace &one) {
             return one.waits && one.centre == raised.centre;
         });
@@ -541,7 +522,7 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
         return room;
     };
     sortFromBelow(places);
-    shrinkCovered(drawing, places, withCovers(Room(drawing.layout)));
+    shrinkCoveredCommands(drawing, places, withCovers(Room(drawing.layout)));
     Room figures(drawing.layout);
     for (const MessagePlace &place : places)
         figures.take(place.figure);
@@ -562,7 +543,7 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
                                ++below,
                                place.tag,
                                !place.hasText,
-                               isRoutineReply(drawing.view, message)};
+                               place.isSmall};
             paint(MessagePainter(drawing, message, figure), place.waits ? 0 : place.travelled);
         }
     };

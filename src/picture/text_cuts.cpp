@@ -53,9 +53,7 @@ bool isInUnspacedScript(QChar character)
 
 qsizetype keyLengthOf(QStringView text)
 {
-    // An EntryTag that names only the last of several entries begins with "… ". Skip that prefix.
-    for (qsizetype at = text.startsWith(u"… ") ? 2 : 0;
-         at < text.size() && text[at] != u' ' && text[at] != u'"'; ++at)
+    for (qsizetype at = 0; at < text.size() && text[at] != u' ' && text[at] != u'"'; ++at)
         if (text[at] == u'=')
             return at > 0 && text[at - 1] == u'+' ? at - 1 : at;
     return 0;

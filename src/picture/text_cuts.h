@@ -54,8 +54,7 @@ private:
 /// True for Chinese, Japanese, Thai and a few other scripts without spaces between their words.
 [[nodiscard]] bool isInUnspacedScript(QChar character);
 /// Returns the length of the key in `key=value` or `key+=value`. Returns 0 for any other text, and
-/// if the key contains a space or a double quote. A leading "… " is allowed, and counts as part of
-/// the key.
+/// if the key contains a space or a double quote.
 [[nodiscard]] qsizetype keyLengthOf(QStringView text);
 
 } // namespace flotilla

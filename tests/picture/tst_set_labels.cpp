@@ -1,3 +1,4 @@
+#include "picture/cluster_painter.h"
 #include "picture/geometry.h"
 #include "picture/golden.h"
 #include "picture/ink_sheet.h"
@@ -85,7 +86,7 @@ public:
     {
         QList<QRectF> boxes;
         for (const Ink &ink : m_inks)
-            if (ink.text == u":41001")
+            if (ink.text.endsWith(u"41001"))
                 boxes << ink.box;
         return boxes;
     }
@@ -133,13 +134,20 @@ private Q_SLOTS:
         }
     }
 
+    void theLabelOfACommitLeavesTheWayToTheClientFree_data()
+    {
+        QTest::addColumn<std::size_t>("servers");
+        QTest::newRow("three, whose triangle stays free too") << std::size_t{3};
+        QTest::newRow("five") << std::size_t{5};
+    }
     void theLabelOfACommitLeavesTheWayToTheClientFree()
     {
+        QFETCH(const std::size_t, servers);
         const Theme theme = Theme::light(pinnedFont());
-        const ClusterView view = StageRun(5).view();
+        const ClusterView view = StageRun(servers).view();
         const ClusterLayout circle =
             stageLayoutOf(view, {0, 0, 1000, 595}, theme, {.wishes = {}, .hasFooter = true}).circle;
-        for (const NodeSet holders : majoritiesOf(5)) {
+        for (const NodeSet holders : majoritiesOf(servers)) {
             PaintOptions options;
             options.real.ports.assign(view.servers.size(), 41001);
             options.argument.groups = {{holders, Term{1}, "3 of 5: committed"}};
@@ -155,6 +163,9 @@ private Q_SLOTS:
                 return passes(circle.laneOf(id, Names::clientId(0)), label->box, 0);
             };
             QVERIFY(holders.where(isHiddenFrom).empty());
+            const QPolygonF triangle(
+                {circle.servers[0].centre, circle.servers[1].centre, circle.servers[2].centre});
+            QVERIFY(servers > 3 || !triangle.intersects(QPolygonF(label->box)));
         }
     }
 };

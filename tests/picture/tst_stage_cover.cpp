@@ -23,12 +23,19 @@ QString inkWords(const Ink &ink)
         .arg(qRound(ink.box.center().y()));
 }
 
-/// Returns the first text that something is drawn over; "" if all can be read.
-QString coveredText(const std::vector<Ink> &inks)
+/// Returns the first text that something is drawn over; "" if all can be read. The tokens among
+/// `messages` do not count, because they keep their text when they pass behind something.
+QString coveredText(const std::vector<Ink> &inks, const std::vector<MessagePlace> &messages = {})
 {
+    const auto isOnToken = [&messages](const Ink &ink) {
+        return std::ranges::any_of(messages, [&ink](const MessagePlace &one) {
+            return (ink.text == one.tag.text || ink.text == one.tag.more)
+                   && boxAround(one.centre, one.tag.size).contains(ink.box.center());
+        });
+    };
     for (auto text = inks.begin(); text != inks.end(); ++text) {
         const QRectF letters = text->box.adjusted(1, 1, -1, -1); // the box is rounded outwards
-        if (text->text.isEmpty() || letters.isEmpty())
+        if (text->text.isEmpty() || letters.isEmpty() || isOnToken(*text))
             continue;
         for (auto over = text + 1; over != inks.end(); ++over)
             if (over->box.intersects(letters) && over->shape.intersects(letters))
@@ -216,7 +223,7 @@ private Q_SLOTS:
         for (const QSizeF size : {QSizeF(1366, 590), QSizeF(1366, 625), QSizeF(1920, 880)})
             for (const std::size_t servers : {3U, 4U, 5U}) {
                 StageRun run(servers);
-                run.act(act::Propose{run.leader(), "Pay Maria 100 euros for the tickets"});
+                run.act(act::Propose{run.leader(), "Transfer 100 euros for the tickets"});
                 const ClusterView view = run.view();
                 const StageLayout layout =
                     stageLayoutOf(view, {{}, size}, theme,
@@ -225,23 +232,63 @@ private Q_SLOTS:
                 const qreal label = placeMessages(circle, view, view.now).back().tag.size.width();
                 const qreal link = distance(circle.servers[0].centre, circle.servers[1].centre)
                                    - 2 * circle.discRadius;
-                QVERIFY(layout.em >= 17 && label > 5 * layout.em);
+                QVERIFY(layout.em >= 20 && label > 4 * layout.em);
+                QVERIFY(link > 1.89 * circle.discRadius);
                 QVERIFY(link + 0.01 >= label * (servers == 3 ? 1.5 : 1));
             }
     }
 
-    void aLongLinkShowsMoreOfACommand()
+    void theDotsOfACandidateStayClearOfItsTerm()
     {
-        StageRun run(3);
-        run.act(act::Propose{run.leader(), "Pay Maria 100 euros"});
-        run.run(4);
-        const DrawnStage stage = drawnStageOf(run.view(), {}, {1480, 900});
-        QCOMPARE(std::ranges::count_if(stage.inks,
-                                       [&](const Ink &ink) {
-                                           return ink.text == u"\"Pay Maria 100 euros\""
-                                                  && stage.circle.rect.contains(ink.box);
-                                       }),
-                 2);
+        Theme theme = Theme::light(pinnedFont());
+        for (std::size_t servers = 3; servers <= 15; ++servers) {
+            StageRun run(servers);
+            run.act(act::Timeout{run.follower()});
+            ClusterView view = run.view();
+            view.inFlight.clear();
+            for (ServerView &server : view.servers)
+                server.status.currentTerm = Term{28};
+            for (const qreal scale : {1.0, 1.5})
+                for (const QSizeF size : {QSizeF(1000, 595), QSizeF(1920, 950)}) {
+                    theme.scale = scale;
+                    QCOMPARE(coveredText(drawnStageOf(view, {}, size, theme).inks), QString());
+                }
+        }
+    }
+
+    void theColumnValuesAppearsWithTheFirstValue()
+    {
+        StageRun run;
+        const auto hasColumn = [&run] {
+            const DrawnStage stage = drawnStageOf(run.view());
+            return std::ranges::count(stage.inks, QStringLiteral("Values"), &Ink::text) > 0;
+        };
+        run.commit("hello");
+        QVERIFY(!hasColumn());
+        run.commit("put x 1");
+        QVERIFY(hasColumn());
+    }
+
+    void aFixedLegendKeepsItsWords()
+    {
+        StageRun run;
+        StageContent content;
+        content.marks.fixedLegend = PassingMarks{.nextIndex = true, .compared = true};
+        const auto legend = [&] {
+            const DrawnStage stage = drawnStageOf(run.view(), content);
+            QStringList words;
+            for (const Ink &ink : stage.inks)
+                if (!ink.text.isEmpty() && stage.table.legend.contains(ink.box.center()))
+                    words << ink.text;
+            return words;
+        };
+        const QStringList first = legend();
+        QVERIFY(first.contains(u"solid: committed") && first.contains(u"compared"));
+        run.act(act::Crash{run.leader()});
+        for (int step = 0; step < 40; ++step) {
+            QCOMPARE(legend(), first);
+            run.run(10);
+        }
     }
 
     void threeLogsOnALaptopKeepMostOfTheWidth()
@@ -309,8 +356,9 @@ private Q_SLOTS:
             run.run(1);
             const ClusterView view = run.view();
             const DrawnStage stage = drawnStageOf(view);
-            QCOMPARE(coveredText(stage.inks), QString());
-            for (const MessagePlace &message : placeMessages(stage.circle, view, view.now)) {
+            const auto messages = placeMessages(stage.circle, view, view.now);
+            QCOMPARE(coveredText(stage.inks, messages), QString());
+            for (const MessagePlace &message : messages) {
                 withText += message.hasText ? 1 : 0;
                 QVERIFY2(!message.hasText || !isBlankSlab(message, stage),
                          qPrintable(QString::number(millis)));
@@ -333,7 +381,7 @@ private Q_SLOTS:
             run.run(1);
             QList<QRectF> ports;
             for (const Ink &ink : drawnStageOf(run.view(), content).inks)
-                if (ink.text.startsWith(u":41"))
+                if (ink.text.startsWith(u"port 41"))
                     ports << ink.box;
             if (millis == 0)
                 first = ports;
@@ -391,7 +439,7 @@ private Q_SLOTS:
             const qreal radius = stage.circle.discRadius;
             std::size_t ports = 0;
             for (const Ink &ink : stage.inks) {
-                if (ink.text != u":41001")
+                if (!ink.text.endsWith(u"41001"))
                     continue;
                 ++ports;
                 for (const ServerPlace &server : stage.circle.servers) {
@@ -527,7 +575,9 @@ private Q_SLOTS:
                 painter.end();
                 const std::vector<Ink> &inks = sheet.recorder.inks;
                 QVERIFY(std::ranges::count(inks, QStringLiteral("S3"), &Ink::text) >= 2);
-                const QString fault = coveredText(inks) + coveredServer(inks, layout.circle);
+                const QString fault =
+                    coveredText(inks, placeMessages(layout.circle, view, view.now))
+                    + coveredServer(inks, layout.circle);
                 QVERIFY2(fault.isEmpty(), qPrintable(QStringLiteral("step %1, width %2: %3")
                                                          .arg(step)
                                                          .arg(size.width())

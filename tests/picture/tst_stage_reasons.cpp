@@ -260,13 +260,13 @@ private Q_SLOTS:
         QCOMPARE(seen.textsIn(seen.layout.circle.rect).count(u"x=1"), 2);
     }
 
-    void aNameInFlightThatNearlyFitsStaysWhole()
+    void aWriteInFlightThatNearlyFitsStaysWhole()
     {
         StageRun run(3);
-        run.act(act::Propose{run.leader(), "Tom & Jerry"});
+        run.act(act::Propose{run.leader(), "put user Marian"});
         run.run(6);
         const SeenStage seen(run.view());
-        QVERIFY(seen.textsIn(seen.layout.circle.rect).contains(u"\"Tom & Jerry\""));
+        QVERIFY(seen.textsIn(seen.layout.circle.rect).contains(u"user=Marian"));
     }
 
     void theCardListsWaitingCommandsAndCountsDownOnlyWhenLate()

@@ -17,11 +17,10 @@ constexpr qreal kLargestDisc = 4.4;
 /// unit is the radius of a server's disc.
 constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
-/// When discs shrink to make the links longer, their radius stays at least this many times the font
-/// size.
-constexpr qreal kLeastDiscBesideLinks = 1.75;
-/// The desired length of a link between the edges of its two discs, in multiples of the width of a
-/// message.
+/// With more members, the tokens of one leader would cover each other.
+constexpr std::size_t kMostMembersWithTokens = 6;
+/// The least length of a link between the edges of its two discs, in multiples of the width of a
+/// client's command.
 constexpr qreal kLinkLengthPerMessage = 1.5;
 constexpr qreal kWidestMessage = 16; ///< In multiples of the font size.
 
@@ -47,10 +46,10 @@ struct UnitCircle {
 
     /// Returns the smallest radius of the circle that leaves room for messages between the servers.
     /// The unit is the radius of a server's disc.
-    [[nodiscard]] qreal leastRadius(bool isEnlarged) const
+    [[nodiscard]] qreal leastRadius(bool isTight) const
     {
         const auto count = static_cast<qreal>(std::max<std::size_t>(places.size(), 2));
-        const qreal apart = std::clamp(4.9 - 0.2 * count, 2.5, isEnlarged ? 3.4 : 4.4);
+        const qreal apart = std::clamp(4.9 - 0.2 * count, 2.5, isTight ? 3.4 : 4.4);
         return apart / neighbourDistance();
     }
 
@@ -76,7 +75,7 @@ qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em, 
     // In a presentation with four or five servers, use the low client boxes up to a greater stage
     // height, because the links between the servers need the room.
     const bool needsHeight = isPresented && view.servers.size() > 3 && view.servers.size() <= 5;
-    const bool isLow = rect.height() < em * (needsHeight ? 29 : 22);
+    const bool isLow = rect.height() < em * (needsHeight ? 32 : 22);
     const QSizeF size = layout.clientsTell
                             ? QSizeF(std::min(share, em * 24), em * (isLow ? 1.9 : 3.4))
                             : QSizeF(em * 2.9, em * 1.7);
@@ -119,7 +118,7 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
     layout.isEnlarged = isEnlarged;
     const qreal clients = placeClientRows(layout, view, em, isPresented);
     // The margin leaves room for the selection highlight and for badges.
-    const qreal margin = std::min(em * 0.5, rect.height() / 40);
+    const qreal margin = std::min(em * (isPresented ? 0.35 : 0.5), rect.height() / 40);
     QRectF room = rect.adjusted(margin, margin, -margin, -std::max(margin, clients));
     room.setHeight(std::max(room.height(), 1.0));
 
@@ -138,27 +137,20 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
         return std::min((room.width() - besideWidth(disc) - 2 * disc) / std::max(span.x(), 1e-6),
                         (room.height() - 2 * disc) / std::max(span.y(), 1e-6));
     };
-    qreal disc = em * kLargestDisc;
-    while (disc > 2 && radiusFor(disc) < circle.leastRadius(isEnlarged) * disc)
-        disc *= 0.98;
-    setSizes(layout, disc, em);
     const std::size_t count = circle.places.size();
-    const qreal messagesPerLink = !isPresented || count > 5 ? 0
-                                  : count <= 3              ? kLinkLengthPerMessage
-                                                            : 1;
-    const auto wantedRadius = [&] {
-        return (messagesPerLink * EntryTag::usualWidthIn(layout) + 2 * disc)
-               / circle.neighbourDistance();
-    };
-    while (radiusFor(disc) < wantedRadius() && disc * 0.98 >= em * kLeastDiscBesideLinks)
-        setSizes(layout, disc *= 0.98, em);
+    // Large text needs large discs. But an audience has to see the messages move.
+    const qreal leastRadius = circle.leastRadius(isEnlarged && !(isPresented && count <= 5));
+    qreal disc = em * kLargestDisc;
+    while (disc > 2 && radiusFor(disc) < leastRadius * disc)
+        disc *= isPresented ? 0.998 : 0.98;
+    setSizes(layout, disc, em);
 
     // Allow a larger circle for up to three members, since their links do not cross each other.
-    const qreal spread = circle.leastRadius(isEnlarged) * disc * (count <= 3 ? 1.8 : 1.4);
-    const qreal radius = std::clamp(radiusFor(disc), 0.0, std::max(spread, wantedRadius()));
-    layout.message.widest =
-        std::min((radius * circle.neighbourDistance() - 2 * disc) / kLinkLengthPerMessage,
-                 em * kWidestMessage);
+    const qreal spread = leastRadius * disc * (count <= 3 ? 1.8 : 1.4);
+    const qreal radius = std::clamp(radiusFor(disc), 0.0, spread);
+    const qreal link = radius * circle.neighbourDistance() - 2 * disc;
+    layout.message.widest = std::min(link / kLinkLengthPerMessage, em * kWidestMessage);
+    layout.namesEntries = count <= kMostMembersWithTokens && EntryTag::fitsOn(layout, link);
     const QPointF middle =
         room.center() + QPointF(besideWidth(disc) / 2, 0) - (circle.low + circle.high) / 2 * radius;
     std::size_t members = 0;

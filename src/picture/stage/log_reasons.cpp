@@ -145,9 +145,9 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
     const auto voted = mayFrame ? entriesDecidingVotes(view) : std::vector<Argument::Cell>();
     for (const Argument::Cell &cell : voted)
         painter.frame(cell.server, cell.index);
-    std::vector<LegendItem> signs;
+    const bool hasTicks = leader != nullptr && hasKnownPeerIndexes(*leader);
     std::vector<LogProbe> probes;
-    if (leader != nullptr && hasKnownPeerIndexes(*leader)) {
+    if (hasTicks) {
         if (mayFrame)
             probes = logProbesOf(view, *leader);
         for (const LogProbe &probe : probes)
@@ -157,11 +157,17 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
             if (asked != nullptr)
                 painter.drawNextIndex(*leader, server.id);
         }
-        signs.push_back(LegendItem::MatchIndex);
-        if (asked != nullptr || !probes.empty())
-            signs.push_back(LegendItem::NextIndex);
     }
-    if (!voted.empty() || !probes.empty())
+    const std::optional<PassingMarks> &fixed = drawing.options.fixedLegend;
+    const PassingMarks passing =
+        fixed.value_or(PassingMarks{.nextIndex = hasTicks && (asked != nullptr || !probes.empty()),
+                                    .compared = !voted.empty() || !probes.empty()});
+    std::vector<LegendItem> signs;
+    if (hasTicks || fixed)
+        signs.push_back(LegendItem::MatchIndex);
+    if (passing.nextIndex)
+        signs.push_back(LegendItem::NextIndex);
+    if (passing.compared)
         signs.push_back(LegendItem::Compared);
     return signs;
 }

@@ -54,12 +54,12 @@ bool maySetValue(const Log &log, Index first)
 /// widths when the first write commits.
 bool needsValues(const ClusterView &view)
 {
-    const Log &committed = view.history.committed;
-    return view.history.ledger.exists()
-           && (maySetValue(committed, Index{1})
-               || std::ranges::any_of(view.servers, [&](const ServerView &server) {
-                      return maySetValue(server.log, committed.lastIndex().next());
-                  }));
+    const auto hasNewWrite =
+        [first = view.history.committed.lastIndex().next()](const ServerView &server) {
+            return maySetValue(server.log, first);
+        };
+    return hasCommittedWrite(view)
+           || (view.history.ledger.exists() && std::ranges::any_of(view.servers, hasNewWrite));
 }
 
 /// The width, in pixels, that the column for one log index needs, and its priority when the table
@@ -487,6 +487,11 @@ private:
 };
 
 } // namespace
+
+bool hasCommittedWrite(const ClusterView &view)
+{
+    return view.history.ledger.exists() && maySetValue(view.history.committed, Index{1});
+}
 
 std::vector<LogColumn> allocateLogColumns(const LogTable &table, const ClusterView &view,
                                           std::optional<Index> anchor, std::span<const Index> named,

@@ -7,6 +7,10 @@
 
 namespace flotilla {
 
+/// True if the run has a ledger, and a committed entry may have written to the key-value store. The
+/// column Values is shown from then on.
+[[nodiscard]] bool hasCommittedWrite(const ClusterView &view);
+
 /// Divides the width of `table` among the log indexes. Returns at least one column, in order from
 /// left to right, with `left` still unset. `anchor` is the index that the user has scrolled back
 /// to; later entries are folded if the table is short of width. `named` lists the indexes that the

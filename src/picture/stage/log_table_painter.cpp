@@ -6,6 +6,7 @@
 #include "picture/stage/entry_labels.h"
 #include "picture/stage/log_cell.h"
 #include "picture/stage/log_reasons.h"
+#include "picture/stage/log_room.h"
 #include "picture/stage/stage_parts.h"
 #include "picture/stage/stage_words.h"
 #include "picture/text.h"
@@ -53,7 +54,9 @@ public:
                     const EntryLabels &labels)
         : m_drawing(drawing), m_view(drawing.view), m_theme(drawing.theme), m_table(table),
           m_columns(columns), m_labels(labels), m_fontSize(table.type),
-          m_em(drawing.layout.readingSize)
+          m_em(drawing.layout.readingSize),
+          m_showsValues(table.hasLedger && columns.leavesRoomForValues()
+                        && hasCommittedWrite(m_view))
     {
     }
 
@@ -70,7 +73,7 @@ public:
             if (!m_table.hasLedger)
                 drawTimeout(server.id);
         }
-        if (m_table.hasLedger && m_columns.leavesRoomForValues())
+        if (m_showsValues)
             drawValues(values);
         for (const LostEntries &lost : losses)
             drawLostEntries(m_drawing, m_table, m_columns, m_labels, lost);
@@ -83,10 +86,9 @@ public:
         }
         drawOutlines();
         using enum LegendItem;
-        std::vector signs{Committed, Uncommitted, CommitIndex};
+        std::vector signs{Committed, Uncommitted, EntryTerm, CommitIndex};
         std::ranges::copy(drawLogDecisionMarks(m_drawing, m_table, m_columns),
                           std::back_inserter(signs));
-        signs.push_back(EntryTerm);
         QRectF legend = m_table.legend;
         if (legend.isEmpty())
             return;
@@ -97,7 +99,8 @@ public:
         }
         const ServerView *leader = leaderWithMatchIndexTicks(m_drawing, m_table);
         const bool isOneOfSeveral =
-            leader != nullptr && std::ranges::count_if(m_view.servers, &ServerView::leads) > 1;
+            leader != nullptr && !m_drawing.options.fixedLegend
+            && std::ranges::count_if(m_view.servers, &ServerView::leads) > 1;
         drawLegend(m_drawing, signs, legend,
                    isOneOfSeveral ? QString::fromStdString(leader->name) : QString());
     }
@@ -131,7 +134,7 @@ private:
         if (m_table.titleY < m_table.indexNumbersY
             || m_drawing.lettering.width(logs, type) < m_table.cellsLeft - rect.left())
             write({rect.left(), m_table.titleY}, logs, type, m_theme.quiet, rect.width());
-        if (m_view.history.ledger.exists() && m_table.hasLedger && m_columns.leavesRoomForValues())
+        if (m_showsValues)
             write({valuesLeft(), m_table.titleY}, Text::tr("Values"), {m_fontSize, true},
                   m_theme.quiet, rect.right() - valuesLeft() + m_em * 0.8);
         else if (!m_drawing.options.timeouts.isEmpty())
@@ -498,6 +501,7 @@ private:
     const EntryLabels &m_labels;
     qreal m_fontSize;
     qreal m_em;
+    bool m_showsValues;
 };
 
 } // namespace

@@ -216,7 +216,8 @@ private:
         if (m_hasWords && (m_leads || !m_statusWord.isEmpty() || roleType))
             nameY = isCrowded ? 0.14 : -0.01;
         writeName(nameY - lift, nameType, m_server.up ? ink : m_theme.quiet);
-        const qreal termY = (m_hasWords ? nameY + sizes.line * (isCrowded ? 0.94 : 1) : 0.4) - lift;
+        const qreal termLine = sizes.line * (isCrowded ? 0.94 : seeks ? 0.9 : 1);
+        const qreal termY = (m_hasWords ? nameY + termLine : 0.4) - lift;
         const QString number = QString::fromStdString(m_server.termText());
         if (m_server.up)
             write(termY, m_hasWords ? Text::tr("term %1").arg(number) : number,
@@ -352,8 +353,10 @@ private:
     void drawVotes()
     {
         const auto count = static_cast<qreal>(electorate().size());
-        const qreal orbit = m_radius * 0.75;
-        const qreal step = qDegreesToRadians(std::min(17.0, 125.0 / std::max(1.0, count)));
+        const qreal orbit = m_radius * 0.78;
+        // The arc has to end below the line with the term, which is wide if it has the word "term".
+        const qreal arc = m_hasWords ? 95 : 125;
+        const qreal step = qDegreesToRadians(std::min(17.0, arc / std::max(1.0, count)));
         const qreal dot = std::min(m_radius * 0.085, orbit * step * 0.38);
         qreal angle = -step * (count - 1) / 2;
         m_painter.setPen(QPen(m_theme.ink, std::max(0.7, dot * 0.3)));

@@ -20,6 +20,7 @@ constexpr qreal kCostOfWall = 10;
 constexpr qreal kCostOfCrossingLine = 10;
 constexpr qreal kCostOfLinks = 8;      ///< Added once if the label covers any links.
 constexpr qreal kCostOfClientPath = 8; ///< Added if coversClientPath() is true.
+constexpr qreal kCostOfTriangle = 20;  ///< Added if isInTriangle() is true.
 constexpr qreal kCostOfLine = 1;
 
 /// Returns points along `outline` that are at most `step` apart.
@@ -198,10 +199,22 @@ bool SetLabelPlacer::coversClientPath(const QRectF &box) const
     return m_isOnlySet && !m_servers.where(isOnPathTo).empty();
 }
 
+/// True if the labelled set is the only one in a cluster of three, and `box` lies between the
+/// servers or on their links. Every message between servers passes there.
+bool SetLabelPlacer::isInTriangle(const QRectF &box) const
+{
+    const std::vector<ServerPlace> &servers = m_layout.servers;
+    return m_isOnlySet && servers.size() == 3
+           && QPolygonF(
+                  {servers[0].centre, servers[1].centre, servers[2].centre, servers[0].centre})
+                  .intersects(QPolygonF(box));
+}
+
 qreal SetLabelPlacer::costOf(const QRectF &box) const
 {
     qreal cost = (crossesWall(box) ? kCostOfWall : 0) + (coversLink(box) ? kCostOfLinks : 0)
-                 + (coversClientPath(box) ? kCostOfClientPath : 0);
+                 + (coversClientPath(box) ? kCostOfClientPath : 0)
+                 + (isInTriangle(box) ? kCostOfTriangle : 0);
     for (const QPointF point :
          {box.center(), box.topLeft(), box.topRight(), box.bottomLeft(), box.bottomRight()})
         cost += isInOtherShape(point) ? kCostOfOtherShape : 0;

@@ -57,6 +57,7 @@ private:
     [[nodiscard]] bool isInOtherShape(QPointF point) const;
     [[nodiscard]] bool coversLink(const QRectF &box) const;
     [[nodiscard]] bool coversClientPath(const QRectF &box) const;
+    [[nodiscard]] bool isInTriangle(const QRectF &box) const;
     /// Returns the sum of the penalties for a label in `box`; lower is better. A penalty of 1
     /// weighs as much as one disc radius of distance from the set.
     [[nodiscard]] qreal costOf(const QRectF &box) const;

@@ -16,6 +16,8 @@ namespace {
 /// Theme::scale is 1.
 constexpr QSizeF kReferenceStageSize(980, 540);
 constexpr qreal kLineHeight = 1.36;
+/// The part of the top bar's and the timeline's height that depends on their font, in pixels.
+constexpr qreal kHeightOfBars = 94;
 
 /// Returns the font size of labels for a stage of `size`, before any enlargement by the user.
 qreal labelSizeIn(QSizeF size, const Theme &theme)
@@ -94,7 +96,6 @@ BodySplit splitBody(const ClusterView &view, const QRectF &circle, const QRectF 
     split.isPresented = options.isPresented;
     const std::size_t servers = view.servers.size();
     split.circle = circleLayoutOf(view, circle, em, isEnlarged, options.isPresented);
-    split.circle.namesEntries = options.termColumns == 0;
     const bool hasLedger = !options.hidesCommits && options.termColumns == 0;
     split.table = logTableOf(servers, table, em, nameWidth,
                              {hasLedger, hasLedger || options.hasTimeouts, !options.hidesCommits});
@@ -143,6 +144,21 @@ BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, q
     return best.value_or(BodySplit{});
 }
 
+/// Gives the circle the footer's height too, if the footer has enough room below the logs alone.
+void extendCircleBesideFooter(StageLayout &layout, BodySplit &split, const ClusterView &view,
+                              bool isEnlarged)
+{
+    constexpr qreal kLeastFooter = 30; ///< In multiples of the font size.
+    QRectF circle = split.circle.rect;
+    const qreal left = split.table.rect.left();
+    if (layout.foot.isEmpty() || left < circle.right()
+        || layout.foot.right() - left < layout.em * kLeastFooter)
+        return;
+    layout.foot.setLeft(left);
+    circle.setBottom(layout.rect.bottom() - layout.em / 5);
+    split.circle = circleLayoutOf(view, circle, layout.em, isEnlarged, true);
+}
+
 StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, const Theme &theme,
                                const StageOptions &options, qreal em)
 {
@@ -155,14 +171,19 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     layout.readingSize = qRound(em * (isNarrow ? 1.08 : 1.16));
 
     const qreal side = qRound(em * (isNarrow ? 0.9 : 2));
-    QRectF room = rect.adjusted(side, em * (isNarrow ? 0.4 : 1), -side, -em * 0.4);
+    QRectF room = rect.adjusted(side,
+                                em
+                                    * (options.isPresented ? 0.3
+                                       : isNarrow          ? 0.4
+                                                           : 1),
+                                -side, -em * 0.4);
     const bool hasTwoLines = options.hasLongTitle && isNarrow;
     layout.title =
         takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight * (hasTwoLines ? 2 : 1));
     // Choose the height of the detail text, in lines. A very narrow stage, as on a phone, usually
     // gets enough for a long description of a violation: four lines in a smaller font.
     const qreal lines = room.width() < layout.readingSize * 34                          ? 3.35
-                        : options.isPresented && room.width() > layout.readingSize * 60 ? 1.2
+                        : options.isPresented && room.width() > layout.readingSize * 54 ? 1.1
                                                                                         : 2;
     layout.detail =
         takeStrip(room, Qt::TopEdge, layout.readingSize * kLineHeight * (hasTwoLines ? 2 : lines));
@@ -178,28 +199,29 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     for (const ServerView &server : view.servers)
         nameWidth =
             std::max(nameWidth, metrics.horizontalAdvance(QString::fromStdString(server.name)));
-    BodySplit split =
-        bestBodySplit(view, layout.body, em, std::min(nameWidth, em * 6), options, isEnlarged);
+    nameWidth = std::min(nameWidth, em * 6);
+    BodySplit split = bestBodySplit(view, layout.body, em, nameWidth, options, isEnlarged);
+    if (options.isPresented && !options.hidesLogs)
+        extendCircleBesideFooter(layout, split, view, isEnlarged);
     layout.circle = std::move(split.circle);
     layout.table = split.table;
     layout.hasLogs = !options.hidesLogs;
     if (options.hidesLogs)
         layout.circle = circleLayoutOf(view, layout.body.adjusted(0, em, 0, -em), em * 1.15,
                                        isEnlarged, options.isPresented);
+    if (options.termColumns > 0)
+        layout.circle.namesEntries = false;
     return layout;
 }
 
 /// True if the servers and the logs are large enough for the layout's font size.
 bool hasRoomForFontSize(const StageLayout &layout, const StageOptions &options)
 {
-    // In a presentation with up to five servers, the discs shrink to make the links longer. Above
-    // this font size (in pixels), demand large discs, so that the font shrinks too. At or below
-    // this size, accept smaller discs.
-    constexpr qreal kLeastFontBesideLinks = 17;
     const auto servers = static_cast<qreal>(layout.circle.servers.size());
-    qreal disc = layout.em * std::clamp(2.75 - servers * 0.15, 1.1, 2.0);
-    if (options.isPresented && servers <= 5)
-        disc = layout.em * (layout.em > kLeastFontBesideLinks ? 2.4 : 1.75);
+    // A presentation has longer links between up to five servers, so it accepts smaller discs.
+    const qreal disc =
+        layout.em
+        * (options.isPresented && servers <= 5 ? 1.7 : std::clamp(2.75 - servers * 0.15, 1.1, 2.0));
     return layout.circle.discRadius >= disc && layout.table.type >= layout.em * 0.9
            && layout.table.rect.width() >= layout.em * 20 && layout.rect.width() >= layout.em * 36;
 }
@@ -210,7 +232,10 @@ bool hasRoomForFontSize(const StageLayout &layout, const StageOptions &options)
 StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const Theme &theme,
                           const StageOptions &options)
 {
-    const int usual = qRound(labelSizeIn(rect.size(), theme));
+    // A presentation does not enlarge the bars. The saved height is for the servers, not the font.
+    const qreal fromBars = kHeightOfBars * std::max(theme.scale - 1, 0.0);
+    const QSizeF gained(0, options.isPresented && options.hasFooter ? fromBars : 0);
+    const int usual = qRound(labelSizeIn(rect.size() - gained, theme));
     int em = qRound(usual * std::max(theme.scale, 1.0));
     StageLayout layout = layoutForLabelSize(view, rect, theme, options, em);
     while (em > usual && !hasRoomForFontSize(layout, options))

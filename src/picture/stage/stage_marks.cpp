@@ -161,11 +161,13 @@ void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal radius, bool
 
 void drawComparedFrame(const Drawing &drawing, const QRectF &cell)
 {
-    const qreal round = std::min(cell.height(), cell.width()) * 0.14;
-    drawing.painter.setPen(
-        QPen(drawing.theme.ink, drawing.line(std::clamp(cell.height() * 0.06, 1.5, 3.0))));
+    const qreal width = drawing.line(std::clamp(cell.height() * 0.05, 1.5, 2.5));
+    // The frame lies outside the cell, whose own outline tells whether the entry is committed.
+    const qreal out = width / 2 + 1;
+    const qreal round = std::min(cell.height(), cell.width()) * 0.14 + out;
+    drawing.painter.setPen(QPen(drawing.theme.ink, width));
     drawing.painter.setBrush(Qt::NoBrush);
-    drawing.painter.drawRoundedRect(cell, round, round);
+    drawing.painter.drawRoundedRect(cell.adjusted(-out, -out, out, out), round, round);
 }
 
 void drawNextIndexMark(const Drawing &drawing, QPointF centre, qreal radius)
