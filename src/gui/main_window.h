@@ -96,7 +96,7 @@ private:
         connect(&m_appearance, &Appearance::changed, part,
                 [this, part] { part->setTheme(m_appearance.theme()); });
     }
-    /// Likewise for the stage and the timeline.
+    /// Likewise for the stage, and for parts that are measured in its type.
     template <typename Part>
     void dressAsStage(Part *part)
     {

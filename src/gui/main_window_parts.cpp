@@ -116,7 +116,9 @@ void MainWindow::makeTime()
     connect(head, &TransportBar::left, this, &MainWindow::focusStage);
     connect(m_acts, &Acts::submitHereRequested, head, &TransportBar::focusSubmit);
     m_ui->tapeBar->follow(m_session, m_commands);
-    dressAsStage(m_ui->tapeBar);
+    connect(&m_appearance, &Appearance::changed, m_ui->tapeBar,
+            [this] { m_ui->tapeBar->setTheme(m_appearance.barTheme()); });
+    dressAsStage(m_ui->centre);
     m_ui->centre->addNotice(new AutopilotBar(m_session, &on(CommandId::Autopilot), this));
     m_commands->when(CommandId::Autopilot, this, [this](bool isOn) {
         if (!isOn)
@@ -275,7 +277,9 @@ void MainWindow::makeLook()
         if (isOn)
             m_messages->tell(
                 MessageBar::Tone::Offer,
-                withKeys(tr("{key:PgDown}: next. {key:PgUp}: back. Esc: end the presentation.")));
+                withKeys(
+                    tr("{key:PgDown}: next. {key:PgUp}: back. {ToBeginning}: to the beginning. "
+                       "Esc: end the presentation.")));
         else
             m_messages->withdrawOffer();
     });

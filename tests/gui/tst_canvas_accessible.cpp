@@ -51,6 +51,18 @@ private Q_SLOTS:
         QCOMPARE(server->text(QAccessible::Help), QStringLiteral("restart S1"));
     }
 
+    void tellsWhatARepeatRepeats()
+    {
+        ClusterView view = fiveServers();
+        MessageView &flight = view.inFlight.front();
+        const Entry entry{Term{4}, makeCommand("Ship the order to Berlin on Monday, and the invoice to Rome", {}, 0)};
+        flight.message = makeMessage(NodeId{0}, NodeId{1}, Term{4}, AppendEntries{{}, {}, {entry}, {}});
+        flight.repeated = 1;
+        m_desk->show(view);
+        QVERIFY(child("AppendEntries #7 from S1 to S2")->text(QAccessible::Description)
+                    .contains(u"repeats 1 entry: \"Ship the order to Berlin on Monday, and the invoice to Rome\""));
+    }
+
     /// Who reads holds on to an object, while views come and go sixty times a second.
     void keepsOneObjectForAThing()
     {

@@ -221,6 +221,30 @@ private Q_SLOTS:
         }
     }
 
+    void aPresentationEnlargesTheServersAndNotTheBars()
+    {
+        for (const auto &[name, leastFont] : {std::pair(u"laptop", 20), {u"desktop", 28}}) {
+            const QRect screen = screenNamed(name);
+            openWindow(screen, 100);
+            m_window->showOpened(m_clusters[1]);
+            QVERIFY(settleLayouts());
+            const int timeline = part("tapeBar")->height();
+            m_window->commands()[CommandId::Present]->setChecked(true);
+            QTRY_COMPARE(m_window->size(), screen.size());
+            QVERIFY(settleLayouts());
+            const StageLayout stage = m_window->findChild<ClusterCanvas *>()->stage();
+            QCOMPARE(stage.circle.servers.size(), 5U);
+            const qreal share = 2 * stage.circle.discRadius / screen.height();
+            qInfo("discs of %.1f %% and a font of %g px on a stage of %g px", 100 * share, stage.em,
+                  stage.rect.height());
+            QVERIFY(share >= 0.15 && stage.em >= leastFont);
+            QCOMPARE(part("tapeBar")->height(), timeline);
+            QCOMPARE(part("playButton")->fontInfo().pixelSize(), 13);
+            QVERIFY(part("submitEdit")->fontInfo().pixelSize() >= 20);
+            m_window->commands()[CommandId::Present]->setChecked(false);
+        }
+    }
+
     void theControlsGrowWithTheTypeWhereThereIsRoom()
     {
         openWindow(screenNamed(u"desktop"), 200);

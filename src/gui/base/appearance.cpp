@@ -139,6 +139,14 @@ Theme Appearance::stageTheme() const
     return theme;
 }
 
+Theme Appearance::barTheme() const
+{
+    Theme theme = stageTheme();
+    if (m_sizeBefore != 0)
+        theme.scale = std::min(theme.scale, m_sizeBefore / 100.0);
+    return theme;
+}
+
 std::span<const int> Appearance::sizes()
 {
     return kSizes;
@@ -227,6 +235,7 @@ QString Appearance::styleSheet() const
 {
     const Theme &t = m_theme;
     const Theme stage = stageTheme();
+    const Theme bars = barTheme();
     QString sheet = QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/window.qss")));
     if (m_isForFingers)
         sheet += QString::fromUtf8(bytesOfFile(QStringLiteral(":/flotilla/fingers.qss")));
@@ -251,7 +260,8 @@ QString Appearance::styleSheet() const
         {QLatin1StringView("@reading"), QString::number(std::lround(15 * t.scale))},
         {QLatin1StringView("@headline"), QString::number(std::lround(20 * t.scale))},
         {QLatin1StringView("@controls"), QString::number(std::lround(stage.readingSize()))},
-        {QLatin1StringView("@clock"), QString::number(std::lround(15 * stage.scale))},
+        {QLatin1StringView("@bars"), QString::number(std::lround(bars.readingSize()))},
+        {QLatin1StringView("@clock"), QString::number(std::lround(15 * bars.scale))},
         {QLatin1StringView("@type"), QString::number(m_size)},
     };
     for (const auto &[word, value] : words)

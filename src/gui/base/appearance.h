@@ -28,6 +28,9 @@ public:
     /// Returns the theme of the stage and its controls. Their type grows only as far as the window
     /// has room, since larger controls would leave the stage less of it.
     [[nodiscard]] Theme stageTheme() const;
+    /// Returns the theme of the top bar and the timeline. They are for the presenter, so they do not
+    /// grow with a passing size; see setPassing().
+    [[nodiscard]] Theme barTheme() const;
     [[nodiscard]] Choice choice() const { return m_choice; }
     [[nodiscard]] Theme::Palette termPalette() const { return m_terms; }
     /// Of type, in per cent of the usual.

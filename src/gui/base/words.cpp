@@ -26,18 +26,21 @@ QString commandInText(std::string_view command)
     return QString::fromStdString(commandPhrase(command));
 }
 
+/// Names the last entry, as the message's token on the stage does.
 QString entriesWords(const std::vector<Entry> &entries)
 {
+    constexpr std::size_t kLongestPointedCommand = 120;
     if (entries.empty())
         return Phrases::tr("no entries: a heartbeat");
-    const Entry &first = entries.front();
-    const QString value = first.command ? commandInText(first.value()) : Phrases::tr("no-op");
+    const SentenceRoom whole(kLongestPointedCommand);
+    const Entry &last = entries.back();
+    const QString value = last.command ? commandInText(last.value()) : Phrases::tr("no-op");
     return entries.size() == 1
-               ? Phrases::tr("1 entry: %1 of term %2").arg(value).arg(first.term.value)
-               : Phrases::tr("%n entries, the first %1 of term %2", nullptr,
+               ? Phrases::tr("1 entry: %1 of term %2").arg(value).arg(last.term.value)
+               : Phrases::tr("%n entries, the last %1 of term %2", nullptr,
                              static_cast<int>(entries.size()))
                      .arg(value)
-                     .arg(first.term.value);
+                     .arg(last.term.value);
 }
 
 QString conflictWords(const Conflict &conflict)
@@ -202,7 +205,10 @@ QString inspectMessage(const ClusterView &view, const MessageView &message)
     if (showsFields && message.message->term.value != 0)
         words += Phrases::tr(", term %1").arg(message.message->term.value);
     if (showsFields)
-        words += Phrases::tr(": %1").arg(bodyWords(view, *message.message));
+        words += (!message.isRepeat()         ? Phrases::tr(": %1")
+                  : isReply(*message.message) ? Phrases::tr(": %1, as an earlier reply says")
+                                              : Phrases::tr(": repeats %1"))
+                     .arg(bodyWords(view, *message.message));
     if (message.doomed)
         return words
                + Phrases::tr("; it will be dropped: %1 was down")

@@ -457,6 +457,8 @@ PaintOptions ClusterCanvas::paintOptions() const
     PaintOptions options;
     options.changed = m_changed;
     options.real = m_real;
+    if (m_options.isPresented)
+        options.real.ports.clear();
     options.lit = m_selection->lit().endpoints;
     options.litMessages = m_selection->lit().messages;
     options.litLink = m_selection->lit().link;
@@ -505,7 +507,7 @@ void ClusterCanvas::paintEvent(QPaintEvent *event)
             m_paintedFoot = words;
         m_foot.paint(painter, m_stage.foot.adjusted(0, 0, -m_aside, 0), m_theme, m_stage.em, words);
     }
-    if (m_isPast) {
+    if (m_isPast && !m_options.isPresented) {
         painter.setPen(QPen(m_theme.accent, m_stage.em * 0.5));
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(rect());
@@ -547,7 +549,7 @@ StageFoot::Words ClusterCanvas::footWords() const
     if (text.isEmpty())
         text = m_hint;
     const bool matters = !text.isEmpty();
-    const bool namesNextEvent = !matters && hasBegun && !m_nextWords.isEmpty();
+    const bool namesNextEvent = !matters && hasBegun && !m_nextWords.isEmpty() && !m_options.isPresented;
     if (namesNextEvent)
         text = tr("Next event: %1").arg(m_nextWords);
     QStringList acts;

@@ -28,6 +28,7 @@ constexpr Instant kLatestUsual{999'999'999};
 /// Of the field for commands with its button, in sizes of type; other parts give way to keep it.
 constexpr int kLeastField = 13;
 constexpr int kSendPadding = 24;  ///< in pixels, where there is room
+constexpr int kFieldFrame = 12;   ///< in pixels, above and below its text together
 constexpr int kFieldPadding = 26; ///< in pixels, with its frame
 
 /// Each is an action, which is stored before the next one.
@@ -145,7 +146,8 @@ void TransportBar::arrange()
     ensurePolished();
     const int em = fontInfo().pixelSize();
     const QFontMetrics metrics = m_ui->playButton->fontMetrics();
-    const int height = std::max(em * 5 / 2, m_ui->submitButton->minimumSizeHint().height());
+    const int height = std::max({em * 5 / 2, m_ui->submitButton->minimumSizeHint().height(),
+                                 m_ui->submitEdit->fontMetrics().height() + kFieldFrame});
     int play = 0;
     for (const QString &word : std::as_const(m_playWords))
         play = std::max(play, metrics.horizontalAdvance(word) + em * 4);
@@ -162,11 +164,14 @@ void TransportBar::arrange()
     // The layout has no geometry after a part was resized. Further digits take the field's room.
     int spare = rect().marginsRemoved(layout()->contentsMargins()).width();
     spare -= 2 * height + usualDigits + em / 2 + 3 * gap;
-    spare -= em * kLeastField;
+    // In a presentation the field has larger type, and matters more than the words of the buttons.
+    const int typed = m_ui->submitEdit->fontInfo().pixelSize();
+    const int field = (typed > em ? typed * 4 / 3 : em) * kLeastField;
+    spare -= field;
     const auto fits = [&spare](int needed) { return (spare -= needed) >= 0; };
     m_ui->stepBackButton->setIconSize(glyphSize(*m_ui->stepBackButton));
     m_ui->stepBackButton->setFixedSize(height, height);
-    m_ui->stepBackButton->setVisible(spare + em * kLeastField / 2 >= height + gap);
+    m_ui->stepBackButton->setVisible(spare + field / 2 >= height + gap);
     spare -= height + gap;
     const bool isFieldShort = spare < 0;
     m_ui->speedSlider->setVisible(fits(em * 8 + gap));

@@ -1,6 +1,7 @@
 #include "gui/window/window_frame.h"
 
 #include "gui/widgets/fitted_area.h"
+#include "picture/theme.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -87,6 +88,12 @@ void WindowFrame::setChosenSideWidth(int pixels)
     layOutParts();
 }
 
+void WindowFrame::setTheme(const Theme &theme)
+{
+    m_stageFontSize = qRound(theme.readingSize());
+    layOutParts();
+}
+
 bool WindowFrame::event(QEvent *event)
 {
     const QEvent::Type type = event->type();
@@ -118,9 +125,9 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
 
 int WindowFrame::sideWidth() const
 {
-    // Measure in the top bar's font. Its size has an upper limit, so a large font setting cannot
+    // Measure in the stage's font. Its size has an upper limit, so a large font setting cannot
     // make the side panel take too much of the stage's space.
-    const int em = m_parts.topBar->fontInfo().pixelSize();
+    const int em = m_stageFontSize;
     const int usual = std::clamp(width() * 23 / 100, std::min(em * kDefaultSideEms, width() / 3),
                                  em * kWidestDefaultSideEms);
     return std::min(std::max({m_chosenSideWidth > 0 ? m_chosenSideWidth : usual, em * kMinSideEms,

@@ -7,6 +7,7 @@ class QVBoxLayout;
 namespace flotilla {
 
 class FittedArea;
+struct Theme;
 
 /// Lays out the parts of the main window. The size of the stage does not depend on the notices, so
 /// they never move or cover the stage.
@@ -44,6 +45,8 @@ public:
     /// applies its limits. 0 means the default width.
     [[nodiscard]] int chosenSideWidth() const { return m_chosenSideWidth; }
     void setChosenSideWidth(int pixels);
+    /// Sets the stage's theme, whose font size determines the width of the side panel.
+    void setTheme(const Theme &theme);
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 300}; }
 
 Q_SIGNALS:
@@ -68,6 +71,7 @@ private:
     QVBoxLayout *m_noticeLayout;
     QWidget *m_sidePanelResizeGrip; ///< The drag handle between the stage and the side panel.
     int m_chosenSideWidth = 0;
+    int m_stageFontSize = 13; ///< In pixels.
     bool m_isSidePanelBelowStage = false;
 };
 
