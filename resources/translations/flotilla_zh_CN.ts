@@ -8569,10 +8569,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>no-op</translation>
     </message>
     <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
         <source>matchIndex</source>
         <translation>matchIndex</translation>
     </message>
@@ -8671,10 +8667,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>no reply</source>
         <translation>无回复</translation>
-    </message>
-    <message>
-        <source>not committed</source>
-        <translation>未提交</translation>
     </message>
     <message>
         <source>commitIndex</source>
@@ -9104,6 +9096,23 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>(%1 more)</source>
         <translation>（还有 %1 个）</translation>
+    </message>
+    <message>
+        <source>solid: committed</source>
+        <translation>实线：已提交</translation>
+    </message>
+    <message>
+        <source>dashed: not</source>
+        <comment>follows &quot;solid: committed&quot;</comment>
+        <translation>虚线：未提交</translation>
+    </message>
+    <message>
+        <source>dashed: not committed</source>
+        <translation>虚线：未提交</translation>
+    </message>
+    <message>
+        <source>port %1</source>
+        <translation>端口 %1</translation>
     </message>
 </context>
 <context>
@@ -18262,10 +18271,6 @@ Double-click: continue this branch</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>{key:PgDown}: next. {key:PgUp}: back. Esc: end the presentation.</source>
-        <translation>{key:PgDown}：下一步。{key:PgUp}：返回。Esc：结束演示。</translation>
-    </message>
-    <message>
         <source>Practice</source>
         <translation>练习</translation>
     </message>
@@ -18296,6 +18301,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Show the log</source>
         <translation>显示问题日志</translation>
+    </message>
+    <message>
+        <source>{key:PgDown}: next. {key:PgUp}: back. {ToBeginning}: to the beginning. Esc: end the presentation.</source>
+        <translation>{key:PgDown}：下一步。{key:PgUp}：返回。{ToBeginning}：回到开头。Esc：结束演示。</translation>
     </message>
 </context>
 <context>
@@ -18721,12 +18730,6 @@ Double-click: continue this branch</source>
     <message>
         <source>1 entry: %1 of term %2</source>
         <translation>1 个条目：%1，任期 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries, the first %1 of term %2</source>
-        <translation>
-            <numerusform>%n 个条目，第一个是任期 %2 的%1</numerusform>
-        </translation>
     </message>
     <message>
         <source>done: committed at %1</source>
@@ -19490,6 +19493,20 @@ Double-click: continue this branch</source>
     <message>
         <source>not in the answer</source>
         <translation>回复中没有</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n entries, the last %1 of term %2</source>
+        <translation>
+            <numerusform>%n 个条目，最后一个是任期 %2 的%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>: %1, as an earlier reply says</source>
+        <translation>：%1，与之前的回复相同</translation>
+    </message>
+    <message>
+        <source>: repeats %1</source>
+        <translation>：重发 %1</translation>
     </message>
 </context>
 <context>
