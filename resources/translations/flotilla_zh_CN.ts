@@ -9102,13 +9102,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>实线：已提交</translation>
     </message>
     <message>
-        <source>dashed: not</source>
-        <comment>follows &quot;solid: committed&quot;</comment>
-        <translation>虚线：未提交</translation>
+        <source>committed</source>
+        <translation>已提交</translation>
     </message>
     <message>
         <source>dashed: not committed</source>
         <translation>虚线：未提交</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>未提交</translation>
     </message>
     <message>
         <source>port %1</source>

@@ -24,6 +24,9 @@ struct MarkedEntry {
 struct PassingMarks {
     bool nextIndex = false;
     bool compared = false;
+    bool onDisk = false;
+    bool inCache = false;
+    bool slowSaves = false;
 };
 
 /// What of the user's doings shows in a picture.

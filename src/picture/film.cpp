@@ -6,6 +6,7 @@
 #include "model/time_text.h"
 #include "picture/gif_writer.h"
 #include "picture/moving_picture.h"
+#include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_painter.h"
 #include "picture/text.h"
 
@@ -126,11 +127,13 @@ PassingMarks passingMarksIn(const Film &film, const std::vector<Film::Shot> &sho
     PassingMarks marks;
     if (!film.isStage || film.diagram)
         return marks;
-    for (std::size_t i = 0; i < shots.size() && !marks.nextIndex; ++i) {
+    for (std::size_t i = 0; i < shots.size(); ++i) {
         if (i > 0 && shots[i].moment == shots[i - 1].moment)
             continue;
         const ClusterView view = film.timeline.at(shots[i].moment);
-        marks.nextIndex = view.leader() != nullptr && !logProbesOf(view, *view.leader()).empty();
+        marks = withDiskMarks(marks, view);
+        marks.nextIndex = marks.nextIndex
+                          || (view.leader() != nullptr && !logProbesOf(view, *view.leader()).empty());
         marks.compared = marks.compared || marks.nextIndex || !entriesDecidingVotes(view).empty();
     }
     return marks;

@@ -5,7 +5,7 @@
 #include "picture/text.h"
 
 #include <algorithm>
-#include <span>
+#include <vector>
 
 namespace flotilla {
 
@@ -17,19 +17,19 @@ constexpr qreal kLegendLine = 1.6;
 constexpr qreal kLegendGap = 1.2;
 
 /// How far the words are shortened. Each step includes those before it.
-enum class LegendBrevity { None, Term, Variables, Dashed };
+enum class LegendBrevity { None, Variables, Outlines };
 
 QString legendWords(LegendItem item, LegendBrevity brevity, const QString &leader)
 {
     const bool isShort = brevity >= LegendBrevity::Variables;
+    const bool namesOutline = brevity < LegendBrevity::Outlines;
     switch (item) {
     case LegendItem::Committed:
-        return Text::tr("solid: committed");
+        return namesOutline ? Text::tr("solid: committed") : Text::tr("committed");
     case LegendItem::Uncommitted:
-        return brevity == LegendBrevity::Dashed ? Text::tr("dashed: not", "follows \"solid: committed\"")
-                                                : Text::tr("dashed: not committed");
+        return namesOutline ? Text::tr("dashed: not committed") : Text::tr("not committed");
     case LegendItem::EntryTerm:
-        return brevity >= LegendBrevity::Term ? Text::tr("term") : Text::tr("digit and colour: term");
+        return isShort ? Text::tr("term") : Text::tr("digit and colour: term");
     case LegendItem::OnDisk:
         return Text::tr("on disk");
     case LegendItem::InCache:
@@ -99,50 +99,62 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     }
 }
 
-/// Returns the left ends of the items, as far as they fit. `words` has the text of each item.
-std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const LegendItem> items,
-                                  const QStringList &words, const QRectF &rect)
+struct LegendPart {
+    LegendItem item;
+    QString words;
+    QPointF left;
+};
+
+/// Puts each item into the first line that has room for it, so that it moves no earlier item.
+/// Leaves out the items that do not fit.
+std::vector<LegendPart> legendParts(const Drawing &drawing, std::span<const LegendItem> items,
+                                    const QRectF &rect, LegendBrevity brevity,
+                                    const QString &leader)
 {
     const qreal em = drawing.layout.readingSize;
-    std::vector<QPointF> places;
-    QPointF at;
-    for (const LegendItem item : items) {
-        const qreal width = signWidth(item, em)
-                            + drawing.lettering.width(words[std::ssize(places)], {em * kLegendType});
-        if (at.x() > 0 && at.x() + width > rect.width()) // it goes into the next line
-            at = {0, at.y() + em * kLegendLine};
-        if (at.y() + em * kLegendLine > rect.height() + 1 || width > rect.width())
-            break;
-        places.push_back(rect.topLeft() + at + QPointF(0, em * kLegendLine / 2));
-        at.rx() += width + em * kLegendGap;
-    }
-    return places;
+    std::vector<QPointF> lineEnds;
+    for (int line = 1; line * em * kLegendLine <= rect.height() + 1; ++line)
+        lineEnds.push_back(rect.topLeft() + QPointF(0, (line - 0.5) * em * kLegendLine));
+    std::vector<LegendPart> parts;
+    const auto tryToPlace = [&](LegendItem item, const QString &words) {
+        const qreal width = signWidth(item, em) + drawing.lettering.width(words, {em * kLegendType});
+        const auto end = std::ranges::find_if(
+            lineEnds, [&](QPointF one) { return one.x() + width <= rect.right(); });
+        if (end == lineEnds.end())
+            return false;
+        parts.push_back({item, words, *end});
+        end->rx() += width + em * kLegendGap;
+        return true;
+    };
+    for (const LegendItem item : items)
+        if (!tryToPlace(item, legendWords(item, brevity, leader)) && item == LegendItem::EntryTerm)
+            tryToPlace(item, legendWords(item, LegendBrevity::Variables, leader));
+    return parts;
 }
 
 } // namespace
 
-void drawLegend(const Drawing &drawing, std::vector<LegendItem> items, const QRectF &rect, const QString &leader)
+void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect,
+                const QString &leader)
 {
-    const qreal em = drawing.layout.readingSize;
-    QStringList words;
-    std::vector<QPointF> places;
-    for (const LegendBrevity brevity :
-         {LegendBrevity::None, LegendBrevity::Term, LegendBrevity::Variables, LegendBrevity::Dashed}) {
-        if (brevity == LegendBrevity::Dashed) // the term is the first to be left out
-            std::ranges::stable_partition(
-                items, [](LegendItem item) { return item != LegendItem::EntryTerm; });
-        words.clear();
-        for (const LegendItem item : items)
-            words << legendWords(item, brevity, leader);
-        places = legendPlaces(drawing, items, words, rect);
-        if (places.size() == items.size())
+    const auto countWithoutTerm = [](const std::vector<LegendPart> &parts) {
+        return std::ssize(parts) - std::ranges::count(parts, LegendItem::EntryTerm, &LegendPart::item);
+    };
+    const auto wanted = std::ssize(items) - std::ranges::count(items, LegendItem::EntryTerm);
+    auto parts = legendParts(drawing, items, rect, LegendBrevity::None, leader);
+    for (const LegendBrevity brevity : {LegendBrevity::Variables, LegendBrevity::Outlines}) {
+        if (countWithoutTerm(parts) == wanted)
             break;
+        auto shorter = legendParts(drawing, items, rect, brevity, leader);
+        if (countWithoutTerm(shorter) > countWithoutTerm(parts))
+            parts = std::move(shorter);
     }
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        const qreal sign = signWidth(items[i], em);
-        drawLegendSign(drawing, items[i], places[i] + QPointF(sign / 2 - em * 0.25, 0));
-        drawing.lettering.draw(places[i] + QPointF(sign, 0), words[static_cast<qsizetype>(i)],
-                               {em * kLegendType}, drawing.theme.quiet, Lettering::Anchor::Left);
+    const qreal em = drawing.layout.readingSize;
+    for (const LegendPart &part : parts) {
+        const qreal sign = signWidth(part.item, em);
+        drawLegendSign(drawing, part.item, part.left + QPointF(sign / 2 - em * 0.25, 0));
+        drawing.lettering.draw(part.left + QPointF(sign, 0), part.words, {em * kLegendType},
+                               drawing.theme.quiet, Lettering::Anchor::Left);
     }
 }
 

@@ -2,7 +2,7 @@
 
 #include "picture/painters.h"
 
-#include <vector>
+#include <span>
 
 namespace flotilla {
 
@@ -22,9 +22,10 @@ enum class LegendItem {
     NextIndex,
 };
 
-/// Draws the items that fit into the rectangle, line by line. Where room is short, variables
-/// have only their names. EntryTerm is shortened first, and left out first.
+/// Draws the items that fit into the rectangle; earlier ones have priority. The words are shortened
+/// only if more items then fit. EntryTerm takes the room that is left, and shortens no other item.
 /// `leader` names the leader whose matchIndex is shown, and may be empty.
-void drawLegend(const Drawing &drawing, std::vector<LegendItem> items, const QRectF &rect, const QString &leader = {});
+void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect,
+                const QString &leader = {});
 
 } // namespace flotilla

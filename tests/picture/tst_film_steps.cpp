@@ -1,8 +1,11 @@
 #include "model/story/run_story.h"
 #include "picture/film.h"
+#include "picture/stage/stage_layout.h"
+#include "picture/stage_run.h"
 #include "sim/pure_engine.h"
 #include "sim/run.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -105,6 +108,33 @@ private Q_SLOTS:
         QCOMPARE(scaleAfter({"put price 19.99", "pay Alice 100 euros", "put y 2",
                              "pay Alice 900 euros", "put z 3"}),
                  1.0);
+    }
+
+    void theLegendStaysWhenADiskTurnsSlow()
+    {
+        StageRun run;
+        Film film;
+        film.from = run.timeline().frontier();
+        run.run(100);
+        run.act(act::Disk{{}, {.delay = std::pair(Duration::millis(5), Duration::millis(9))}});
+        run.run(100);
+        film.timeline = run.timeline();
+        film.to = film.timeline.frontier();
+        film.isStage = true;
+        film.theme = Theme::light();
+        film.size = {960, 640};
+        film.pace = 1;
+        const QTemporaryDir folder;
+        QVERIFY(writeFilm(film, folder.path(), {}).ok());
+
+        const Theme theme = film.stageTheme();
+        const QRect legend = stageLayoutOf(run.view(), {{}, QSizeF(film.size)}, theme,
+                                           {.wishes = {}, .isPresented = theme.scale > 1})
+                                 .table.legend.toRect();
+        const QFileInfoList frames = QDir(folder.path()).entryInfoList(QDir::Files);
+        QVERIFY(frames.size() > 2 && !legend.isEmpty());
+        QCOMPARE(QImage(frames.first().filePath()).copy(legend),
+                 QImage(frames.last().filePath()).copy(legend));
     }
 };
 

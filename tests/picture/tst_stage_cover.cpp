@@ -291,6 +291,35 @@ private Q_SLOTS:
         }
     }
 
+    void aPassingMarkNeitherMovesNorShortensTheLegend()
+    {
+        const ClusterView view = StageRun().view();
+        const auto legendWith = [&view](PassingMarks marks, qreal width) {
+            StageContent content;
+            content.marks.fixedLegend = marks;
+            const DrawnStage stage = drawnStageOf(view, content, {width, 595});
+            QMap<QString, QRectF> words;
+            for (const Ink &ink : stage.inks)
+                if (stage.table.legend.contains(ink.box.center()))
+                    words[ink.text] = ink.box;
+            return words;
+        };
+        const auto usual = legendWith({}, 1000);
+        const auto inElection = legendWith({.compared = true}, 1000);
+        QVERIFY(inElection.contains(QStringLiteral("compared")));
+        for (const QString &words : {QStringLiteral("dashed: not committed"),
+                                     QStringLiteral("last known commit (commitIndex)"),
+                                     QStringLiteral("confirmed to the leader (matchIndex)")}) {
+            QVERIFY2(usual.contains(words), qPrintable(words));
+            QCOMPARE(inElection[words], usual[words]);
+        }
+        for (int width = 600; width < 1000; width += 20) {
+            const QStringList words =
+                legendWith({.nextIndex = true, .compared = true}, width).keys();
+            QVERIFY(words.isEmpty() || words.filter(QStringLiteral("not committed")).size() == 1);
+        }
+    }
+
     void threeLogsOnALaptopKeepMostOfTheWidth()
     {
         const StageLayout layout =

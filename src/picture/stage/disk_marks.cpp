@@ -340,15 +340,22 @@ void drawSave(const Drawing &drawing, const ServerView &server)
     }
 }
 
-void drawDiskLegend(const Drawing &drawing, const QRectF &rect)
+PassingMarks withDiskMarks(PassingMarks marks, const ClusterView &view)
 {
-    const auto &servers = drawing.view.servers;
+    for (const ServerView &server : view.servers) {
+        marks.onDisk = marks.onDisk || server.disk;
+        marks.slowSaves = marks.slowSaves || (server.disk && server.disk->options.isSlow());
+    }
+    marks.inCache = marks.inCache || savesToCache(view);
+    return marks;
+}
+
+void drawDiskLegend(const Drawing &drawing, const PassingMarks &marks, const QRectF &rect)
+{
     std::vector<LegendItem> items{LegendItem::OnDisk};
-    if (savesToCache(drawing.view))
+    if (marks.inCache)
         items.push_back(LegendItem::InCache);
-    if (std::ranges::any_of(servers, [](const ServerView &server) {
-            return server.disk && server.disk->options.isSlow();
-        }))
+    if (marks.slowSaves)
         items.insert(items.end(),
                      {LegendItem::Saving, LegendItem::InMemory, LegendItem::WaitsForSave});
     drawLegend(drawing, items, rect);

@@ -36,8 +36,9 @@ void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal p
 /// Draws the disk icon on a server that is saving. Also draws the messages that wait for the save,
 /// at the start of their links. Messages with the same type and receiver are drawn as one.
 void drawSave(const Drawing &drawing, const ServerView &server);
-/// Draws the legend for those persistence marks that can occur with the cluster's disk settings, as
-/// far as they fit into `rect`.
-void drawDiskLegend(const Drawing &drawing, const QRectF &rect);
+/// Returns `marks` plus the persistence marks that can occur with the disk settings of `view`.
+[[nodiscard]] PassingMarks withDiskMarks(PassingMarks marks, const ClusterView &view);
+/// Draws the legend for the persistence marks among `marks`, as far as they fit into `rect`.
+void drawDiskLegend(const Drawing &drawing, const PassingMarks &marks, const QRectF &rect);
 
 } // namespace flotilla

@@ -86,16 +86,18 @@ public:
         }
         drawOutlines();
         using enum LegendItem;
-        std::vector signs{Committed, Uncommitted, EntryTerm, CommitIndex};
+        std::vector signs{Committed, Uncommitted, CommitIndex};
         std::ranges::copy(drawLogDecisionMarks(m_drawing, m_table, m_columns),
                           std::back_inserter(signs));
+        signs.push_back(EntryTerm);
         QRectF legend = m_table.legend;
         if (legend.isEmpty())
             return;
-        if (std::ranges::any_of(m_view.servers,
-                                [](const ServerView &one) { return bool(one.disk); })) {
+        const PassingMarks marks =
+            m_drawing.options.fixedLegend.value_or(withDiskMarks({}, m_view));
+        if (marks.onDisk) {
             legend.setHeight(legend.height() / 2);
-            drawDiskLegend(m_drawing, legend.translated(0, legend.height()));
+            drawDiskLegend(m_drawing, marks, legend.translated(0, legend.height()));
         }
         const ServerView *leader = leaderWithMatchIndexTicks(m_drawing, m_table);
         const bool isOneOfSeveral =
