@@ -8,6 +8,7 @@
 #include "gui/offscreen.h"
 #include "gui/widget_faults.h"
 #include "gui/window/side_panel.h"
+#include "picture/stage/log_cell.h"
 #include "session/session.h"
 
 #include <QDir>
@@ -238,6 +239,8 @@ private Q_SLOTS:
             qInfo("discs of %.1f %% and a font of %g px on a stage of %g px", 100 * share, stage.em,
                   stage.rect.height());
             QVERIFY(share >= 0.15 && stage.em >= leastFont);
+            QVERIFY2(isTallCell(stage.table.cellHeight, stage.table.type),
+                     "two lines for a command");
             QCOMPARE(part("tapeBar")->height(), timeline);
             QCOMPARE(part("playButton")->fontInfo().pixelSize(), 13);
             QVERIFY(part("submitEdit")->fontInfo().pixelSize() >= 20);

@@ -238,6 +238,23 @@ private Q_SLOTS:
             }
     }
 
+    void aPresentedCircleOfManyServersLeavesRoomForSentences()
+    {
+        Theme theme = Theme::light(pinnedFont());
+        theme.scale = 1.5;
+        for (const std::size_t servers : {9U, 15U}) {
+            StageRun run(servers);
+            run.commit("Please ship the order to Berlin by Friday");
+            run.commit("Please ship the order to Munich by Friday");
+            run.commit("put price 19.99");
+            const ClusterView view = run.view();
+            const StageLayout layout =
+                stageLayoutOf(view, {0, 0, 1366, 625}, theme,
+                              {.wishes = {}, .hasFooter = true, .isPresented = true});
+            QCOMPARE(LogColumns(layout.table, view).find(Index{2})->kind, LogColumn::Kind::Wide);
+        }
+    }
+
     void theDotsOfACandidateStayClearOfItsTerm()
     {
         Theme theme = Theme::light(pinnedFont());

@@ -29,10 +29,12 @@ struct LogCell {
     bool hidesCommand = false;
 };
 
+inline constexpr qreal kTallCell = 2.2; ///< In multiples of the font size.
+
 /// True if a cell is tall enough to show its term above its text instead of beside it.
 [[nodiscard]] constexpr bool isTallCell(qreal height, qreal fontSize)
 {
-    return height >= fontSize * 2.2;
+    return height >= fontSize * kTallCell;
 }
 
 /// The usual geometry of the check mark that shows the leader's matchIndex on a tall, wide cell.

@@ -1,5 +1,6 @@
 #include "picture/stage/log_table.h"
 
+#include "picture/stage/log_cell.h"
 #include "picture/stage/log_room.h"
 
 #include <QtMath>
@@ -53,6 +54,9 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
     table.pitch = std::clamp<qreal>(qFloor((free - extra) / rows), 1, qRound(em * kLargestPitch));
     table.cellHeight = qRound(table.pitch * (table.pitch >= em * kRoomyPitch ? 0.75 : 0.86));
     table.type = std::min(em, table.pitch * 0.82);
+    // Narrow the gaps between the rows if the cells then have room for a second line.
+    if (const qreal tall = qCeil(table.type * kTallCell); tall <= table.pitch * 0.86)
+        table.cellHeight = std::max(table.cellHeight, tall);
     const qreal height = labels + table.pitch * rows + extra;
     table.rect = QRectF(rect.left(), qRound(rect.center().y() - height / 2), rect.width(), height);
     table.titleY = table.rect.top() + line / 2;

@@ -7,6 +7,7 @@
 #include <QFontMetricsF>
 
 #include <algorithm>
+#include <array>
 
 namespace flotilla {
 
@@ -129,7 +130,12 @@ BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, q
             best = std::move(split);
     };
     const qreal gap = std::min(em * 1.8, body.width() / 40);
-    for (const qreal share : {0.44, 0.38, 0.5, 0.56}) {
+    // The first of equal splits wins. A presented circle of many servers is limited by its height,
+    // and their low rows need the width for commands.
+    std::array shares{0.44, 0.38, 0.5, 0.56};
+    if (options.isPresented && view.servers.size() > 6)
+        std::swap(shares[0], shares[1]);
+    for (const qreal share : shares) {
         const qreal width = std::min(body.width() * share, body.height() * 1.15);
         offer(QRectF(body.topLeft(), QSizeF(width, body.height())),
               body.adjusted(width + gap, 0, 0, 0));
