@@ -55,7 +55,7 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
     table.cellHeight = qRound(table.pitch * (table.pitch >= em * kRoomyPitch ? 0.75 : 0.86));
     table.type = std::min(em, table.pitch * 0.82);
     // Narrow the gaps between the rows if the cells then have room for a second line.
-    if (const qreal tall = qCeil(table.type * kTallCell); tall <= table.pitch * 0.86)
+    if (const qreal tall = qCeil(table.type * kTallCell); tall <= table.pitch * 0.82)
         table.cellHeight = std::max(table.cellHeight, tall);
     const qreal height = labels + table.pitch * rows + extra;
     table.rect = QRectF(rect.left(), qRound(rect.center().y() - height / 2), rect.width(), height);
