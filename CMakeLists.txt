@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 include(packaging/cmake/folder_name.cmake)
 flotilla_check_folder("${CMAKE_SOURCE_DIR}")
@@ -20,6 +20,7 @@ endif()
 set(FLOTILLA_PROFILE "" CACHE STRING "Step of GCC's profile-guided optimisation: \"generate\" or \"use\"")
 set(FLOTILLA_SANITIZE "" CACHE STRING "Sanitizers for every target: \"address,undefined\" or \"thread\"")
 
+include(packaging/cmake/language.cmake)
 include(CTest)
 include(packaging/cmake/defaults.cmake)
 include(packaging/cmake/glob.cmake)
@@ -39,9 +40,6 @@ if(NOT CMAKE_JOB_POOLS)
 endif()
 set(CMAKE_AUTOGEN_PARALLEL ${jobs})
 
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 

@@ -159,7 +159,7 @@ name_the_way_out() {
         say "    bash $installer -b"
         say "Then run this command again."
     else
-        say "Install them, and run this command again. Debian 12, Ubuntu 24.04 and later releases have them."
+        say "Install them, put them first in the PATH, and run this command again."
     fi
 }
 
@@ -170,9 +170,9 @@ fetch_build_tools() {
         size="about 350 MB, 2 GB on disk"
         packages+=("qt6-main>=$qt_least" libzip libedit font-ttf-dejavu)
         # That Qt needs a newer standard library than most systems have.
-        [ "$(uname -s)" = Darwin ] || packages+=(cxx-compiler binutils libgl-devel)
+        [ "$(uname -s)" = Darwin ] || packages+=("gxx>=$gcc_least" binutils libgl-devel)
     fi
-    if [[ $fetched == *[[:space:]]* && ${packages[*]} == *cxx-compiler* ]]; then
+    if [[ $fetched == *[[:space:]]* && ${packages[*]} == *gxx* ]]; then
         say "conda-forge has them, but its compiler cannot work in $fetched, since that path has a space."
         say "Run this command again with XDG_CACHE_HOME=FOLDER before it, for a folder without one."
         exit 1
@@ -199,7 +199,8 @@ get_required() {
     fi
     name_what_is_lacking
     if [ "$(uname -s)" = Darwin ] && lacks compiler; then
-        say 'The compiler comes first: run "xcode-select --install", and then this command again.'
+        say 'The compiler comes first: run "xcode-select --install", and then this command again.' \
+            "If it is installed, update it to that of Xcode $apple_clang_least or later."
         exit 1
     fi
     if can_use_conda && [ "$manager" != msys2 ] && ! is_git_bash && find_conda >/dev/null; then

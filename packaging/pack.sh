@@ -14,7 +14,11 @@ fi
 export SOURCE_DATE_EPOCH
 
 bash "$root/packaging/deps.sh" pack
-bash "$root/packaging/build.sh"
+options=()
+if [ "$(uname -s)" = Linux ]; then # the compiler's library is newer than that of the system, which Qt keeps using
+    options=("-DCMAKE_EXE_LINKER_FLAGS=-static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL")
+fi
+bash "$root/packaging/build.sh" ${options[@]+"${options[@]}"}
 if [ "${1-}" = AppImage ]; then
     exec bash "$root/packaging/linux/appimage.sh" "$build"
 fi

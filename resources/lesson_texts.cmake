@@ -1,7 +1,7 @@
 # Writes what the lessons say as C++ that lupdate gathers texts from; it is never compiled.
 # Usage: cmake -DSOURCE_DIR=<tree> -DOUTPUT=<file.cpp> -P lesson_texts.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/../packaging/cmake/glob.cmake")
 
 flotilla_glob(lessons "${SOURCE_DIR}/resources" RECURSE

@@ -12,12 +12,8 @@ else()
     target_compile_options(flotilla_settings INTERFACE
         -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor
         -Woverloaded-virtual $<$<BOOL:${FLOTILLA_WERROR}>:-Werror>
-        # g++ 12 sees uninitialized members in every std::variant that is moved, and overlaps and
-        # overflows in every "text" + std::string; clang-tidy and the sanitizers look for the real ones.
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized> $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
+        # g++ sees uninitialized members in a std::variant or std::optional that is moved. clang-tidy looks for the real ones.
+        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 if(MSVC)
     target_compile_options(flotilla_settings INTERFACE /utf-8 /bigobj)

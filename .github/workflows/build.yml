@@ -12,11 +12,16 @@ env:
 jobs:
   linux-tests:
     runs-on: ubuntu-24.04
+    container: { image: "debian:12", options: --init } # it has clang 22 and clang-format 14
     timeout-minutes: 90
     steps:
+      - run: |
+          apt-get update
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 } # tests/build/added_files.py compares with an older commit
-      - uses: mamba-org/setup-micromamba@v3 # for tests/build/conda.sh
+      - uses: ./.github/actions/tools
       - run: .ci/run
       - run: packaging/run.sh --cli run "$SCENARIO" # README's first command
 
@@ -25,6 +30,7 @@ jobs:
     timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
+      - uses: ./.github/actions/tools
       - run: packaging/deps.sh tests
       - run: cmake --preset dev -DBUILD_TESTING=ON
       - run: cmake --build build/dev
@@ -32,11 +38,16 @@ jobs:
 
   thread-sanitizer:
     runs-on: ubuntu-24.04
+    # The sanitizer turns off random addresses, which Docker's filter of system calls forbids.
+    container: { image: "debian:12", options: --init --security-opt seccomp=unconfined }
     timeout-minutes: 150
     steps:
+      - run: |
+          apt-get update
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
-      - uses: mamba-org/setup-micromamba@v3 # for tests/build/conda.sh
-      - run: sudo sysctl vm.mmap_rnd_bits=28 # with more random bits, the sanitizer can fail to start
+      - uses: ./.github/actions/tools
       - run: tests/soak.sh tsan
 
   macos-tests:
@@ -44,6 +55,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
+      - uses: lukka/get-cmake@latest
       - run: tests/run.sh
       - run: packaging/run.sh --cli run "$SCENARIO"
 
@@ -60,6 +72,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+      - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
         with: { version: "${{ env.QT_VERSION }}", arch: win64_msvc2022_64 }
       - run: |
@@ -85,9 +98,10 @@ jobs:
     steps:
       - run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl desktop-file-utils git lintian patchelf qt6-wayland rpm
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl desktop-file-utils git lintian patchelf qt6-wayland rpm
           git config --system --add safe.directory "$GITHUB_WORKSPACE" # pack.sh asks for the time of the commit
       - uses: actions/checkout@v6
+      - uses: ./.github/actions/tools
       - run: packaging/pack.sh
       - run: lintian --fail-on error build/release/packages/*.deb
       - name: AppImage # on the oldest system, since it needs the C library that it was built with, or a later one
@@ -111,6 +125,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+      - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
         with: { version: "${{ env.QT_VERSION }}" }
       - run: packaging/build.sh "-DCMAKE_PREFIX_PATH=$QT_ROOT_DIR" "-DCMAKE_OSX_ARCHITECTURES=arm64;x86_64" -DLIBZIP_LIBRARY=OFF
@@ -125,6 +140,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+      - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
         with: { version: "${{ env.QT_VERSION }}", arch: win64_mingw, tools: tools_mingw1310 }
       - run: packaging/build.sh -DCMAKE_CXX_COMPILER=g++

@@ -12,8 +12,9 @@ jobs:
     timeout-minutes: 120
     container: debian:trixie
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates
       - uses: actions/checkout@v6
+      - uses: ./.github/actions/tools
       - uses: actions/cache@v5 # Qt for WebAssembly, which takes long to build
         with: { path: build/web/qt, key: "qt-${{ hashFiles('packaging/qt_sources.sh', 'packaging/web/qt.sh') }}" }
       - run: packaging/web.sh

@@ -3,7 +3,7 @@
 #   QT_FOLDERS: folders of Qt6Config.cmake. The first Qt that fits the compiler is taken.
 #   IF_NEEDED:  for a start of the program. It is quiet, and the options count only for a new configuration.
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/jobs.cmake")
 
 set(here "${CMAKE_CURRENT_LIST_DIR}")
@@ -43,11 +43,12 @@ function(options_for_qt variable qt)
         PARENT_SCOPE)
 endfunction()
 
-# Sets the variable to a text that changes when this Qt or the compiler is updated.
+# Sets the variable to a text that changes when this Qt or the compiler is updated, or Flotilla needs a newer one.
 function(describe variable qt compiler)
     file(TIMESTAMP "${qt}/Qt6Config.cmake" time)
     execute_process(COMMAND "${compiler}" --version OUTPUT_VARIABLE version ERROR_QUIET)
-    set(${variable} "${qt} ${time}\n${version}" PARENT_SCOPE)
+    file(SHA256 "${here}/language.cmake" needs)
+    set(${variable} "${qt} ${time} ${needs}\n${version}" PARENT_SCOPE)
 endfunction()
 
 # Builds and runs the probe. Sets the variable to the line that says why that has failed, or to "".
@@ -131,9 +132,9 @@ function(choose_qt variable)
         string(APPEND failures "\n    ${qt}\n        ${cause}")
     endforeach()
     file(REMOVE "${build}/CMakeCache.txt") # the next call would find the same Qt there
-    if(failures MATCHES "error:[^\n]*ranges")
-        message("Flotilla needs std::ranges of C++20, which the library of ${compiler} lacks. Name a newer compiler \
-in CXX. On macOS, install Xcode 14.3 or later, or its command line tools. All messages are in ${build}/probe.log.")
+    if(failures MATCHES "error:[^\n]*(contains|ranges)")
+        message("Flotilla needs parts of C++23 that the library of ${compiler} lacks. Name a newer compiler \
+in CXX. On macOS, install Xcode 16 or later, or its command line tools. All messages are in ${build}/probe.log.")
         return()
     endif()
     if(CMAKE_HOST_WIN32 AND EXISTS "${probe}/probe.exe")

@@ -1,7 +1,7 @@
 # Runs a compiler as soon as fewer than JOBS others run. Make has no job pool, and `make -j` starts all units at once.
 # Usage: cmake -DJOBS=NUMBER -DLOCKS=FOLDER -P job_pool.cmake -- COMMAND [ARGUMENT ..]
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # The system releases a lock when its process ends, however it ends. A folder that cannot be locked limits nothing.
 function(wait_for_turn)

@@ -2,7 +2,7 @@
 # Usage: include(jobs.cmake), or cmake -DKIND=build|large_build|test -P jobs.cmake, which prints the number.
 # For tests of this file, SYSTEM_ROOT names a folder with another proc and sys.
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # Lowers the variable to the value.
 macro(flotilla_at_most variable value)

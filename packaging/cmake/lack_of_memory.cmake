@@ -1,7 +1,7 @@
 # Says so if a build has failed for lack of memory. A compiler that the system has killed does not know why.
 # Usage: cmake -DLOG=<what the build has printed> -P lack_of_memory.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(READ "${LOG}" log)
 set(killed "Killed signal terminated program|: Killed|\nKilled|terminated with signal 9|FAILED: \\[code=137\\]")

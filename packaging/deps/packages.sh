@@ -42,11 +42,11 @@ tests desktop-file-validate desktop-file-utils
 tests appstreamcli appstream
 ci git git
 ci x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix
-ci clang++ clang
-ci - libclang-rt-dev
-ci llvm-symbolizer llvm
+ci clang++-22 clang-22
+ci - libclang-rt-22-dev
+ci llvm-symbolizer-22 llvm-22
 ci clang-format-14 clang-format-14 clang-format
-ci clang-tidy clang-tidy
+ci clang-tidy-22 clang-tidy-22
 soak sqlite3 sqlite3
 soak xdotool xdotool
 soak xauth xauth

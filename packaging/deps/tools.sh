@@ -1,11 +1,13 @@
 # shellcheck shell=bash
 # Finds the tools that this computer has. Like all scripts of the first build, it has to work in macOS's bash 3.2.
 
-# CMakeLists.txt asks for the same versions.
-cmake_least=3.25
+# CMakeLists.txt and cmake/language.cmake ask for the same versions of CMake, Qt and GCC.
+cmake_least=4.4
 qt_least=6.4.2
-gcc_least=12
-clang_least=14
+gcc_least=16
+clang_least=22
+apple_clang_least=16 # Apple counts in its own way; this is Xcode 16
+mingw_least=13       # the compiler that comes with Qt for Windows
 
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 builds=$tree/build
@@ -23,18 +25,23 @@ has_cmake() {
 }
 
 is_fit_compiler() { # command, perhaps with arguments
-    local clang gcc
-    read -r clang gcc < <(echo __clang_major__ __GNUC__ | $1 -E -P -x c++ - 2>/dev/null | grep .) || return 1
-    case $clang in
-    [0-9]*) at_least "$clang" $clang_least ;;
-    *) at_least "$gcc" $gcc_least ;;
-    esac
+    local clang gcc apple mingw macros="__clang_major__ __GNUC__ __apple_build_version__ __MINGW32__"
+    read -r clang gcc apple mingw < <(echo "$macros" | $1 -E -P -x c++ - 2>/dev/null | grep .) || return 1
+    if [[ $apple == [0-9]* ]]; then
+        at_least "$clang" $apple_clang_least
+    elif [[ $clang == [0-9]* ]]; then
+        at_least "$clang" $clang_least
+    elif [[ $mingw == [0-9]* ]]; then
+        at_least "$gcc" $mingw_least
+    else
+        at_least "$gcc" $gcc_least
+    fi
 }
 
 # Prints the compiler to build with: CXX if it is set, or else the first one that is new enough.
 find_compiler() {
     local name
-    local -a compilers=(c++ g++ g++-{16..12} clang++)
+    local -a compilers=(c++ g++ "g++-$gcc_least" clang++ "clang++-$clang_least")
     [ -z "${CXX-}" ] || compilers=("$CXX")
     for name in "${compilers[@]}"; do
         if is_fit_compiler "$name"; then

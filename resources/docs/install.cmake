@@ -1,7 +1,7 @@
 # Writes the pages as they are installed: all in one folder, and the README without the parts for the source tree.
 # Usage: cmake -DSOURCE_DIR=<tree> -DPAGES_DIR=<folder> -P install.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(REMOVE_RECURSE "${PAGES_DIR}")
 file(COPY "${SOURCE_DIR}/resources/docs/" "${SOURCE_DIR}/packaging/THIRD-PARTY.md" DESTINATION "${PAGES_DIR}"

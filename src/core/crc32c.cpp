@@ -44,7 +44,7 @@ Word takeWord(std::string_view &bytes)
 
 #if defined(__GNUC__) && defined(__x86_64__)
 #define FLOTILLA_CRC32C_INSTRUCTION
-#if defined(__clang__) && __clang_major__ >= 14 // for Windows, its sse4.2 does not include crc32
+#if defined(__clang__) // for Windows, its sse4.2 does not include crc32
 __attribute__((target("sse4.2,crc32")))
 #else
 __attribute__((target("sse4.2")))

@@ -23,7 +23,7 @@ Action forKeyValueStore(const Action &action)
     if (!submit)
         return action;
     const auto call = parseAssignment(submit->text);
-    const bool isKey = call && call->key.find("://") == std::string::npos;
+    const bool isKey = call && !call->key.contains("://");
     return act::Submit{submit->client, isKey ? callText(*call) : typedCall(submit->text),
                        submit->at};
 }

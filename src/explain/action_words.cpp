@@ -77,7 +77,7 @@ allSettingChangesWords(const ActionLine &line,
 std::string selectedMessagesNoun(const ActionLine &line)
 {
     const std::string ids = line.option("id");
-    const bool isOne = !ids.empty() && ids.find(',') == std::string::npos;
+    const bool isOne = !ids.empty() && !ids.contains(',');
     const std::string types = withSpacesAfterCommas(line.option("type"));
     std::string noun =
         (types.empty() ? isOne ? phrase("Action", "a message") : phrase("Action", "messages")

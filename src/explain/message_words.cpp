@@ -54,7 +54,7 @@ std::string commandNoun(const std::string &shown)
         return phrase("Words", "an empty command");
     // Without quotes, "the answer to get milk" would read as a sentence of its own.
     const bool readsAsWords = (shown.starts_with("get ") || shown.starts_with("cas "))
-                              && shown.find('"') == std::string::npos;
+                              && !shown.contains('"');
     return readsAsWords ? '"' + shown + '"' : shown;
 }
 

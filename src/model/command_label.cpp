@@ -91,8 +91,8 @@ bool isPlainKey(std::string_view key)
 /// URL.
 bool isStructuredKey(std::string key)
 {
-    const bool isAddress = key.find("//") != std::string::npos
-                           || (key.find('/') != std::string::npos && key.find('.') < key.find('/'));
+    const bool isAddress = key.contains("//")
+                           || (key.contains('/') && key.find('.') < key.find('/'));
     const auto removed =
         std::erase_if(key, [](char c) { return c == ':' || c == '/' || c == '[' || c == ']'; });
     return removed > 0 && !isAddress && isPlainKey(key);
@@ -132,7 +132,7 @@ bool looksLikeSentence(Call::Kind kind, const std::string &key, std::string_view
         "our his their some all up out off on in to back down well ";
     const auto words = rest.empty() ? 0 : 1 + std::ranges::count(rest, ' ');
     const bool isNoKey =
-        kStopWords.find(' ' + key + ' ') != std::string_view::npos || (key == "a" && words > 1);
+        kStopWords.contains(' ' + key + ' ') || (key == "a" && words > 1);
     return isNoKey || words > (kind == Call::Kind::Get ? 0 : 2);
 }
 
@@ -176,7 +176,7 @@ std::optional<Call> parseAssignment(std::string_view text)
         return std::nullopt;
     const bool appends = sign > 0 && text[sign - 1] == '+';
     const std::string_view key = trimmedOfSpaces(text.substr(0, appends ? sign - 1 : sign));
-    if (key.empty() || key.find(' ') != std::string_view::npos)
+    if (key.empty() || key.contains(' '))
         return std::nullopt;
     return Call{appends ? Call::Kind::Append : Call::Kind::Put,
                 std::string(key),
@@ -194,7 +194,7 @@ std::string typedCommand(std::string_view text)
     // A guess counts only if its value was typed, and is not a placeholder of callMeantBy().
     const auto meant = writes ? callMeantBy(text) : std::nullopt;
     const bool isComplete = meant && !meant->key.starts_with('"') && rest != meant->key
-                            && rest.find(meant->value) != std::string_view::npos;
+                            && rest.contains(meant->value);
     return isComplete ? callText(*meant) : std::string(text);
 }
 

@@ -27,7 +27,6 @@ struct RunPlace {
     /// The number of events (turns) that have already happened at the time `at`. If actions were
     /// applied at that time, only the events after the latest of them count.
     std::uint64_t turnsFirst = 0;
-    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the implied 0 for a pointer
     auto operator<=>(const RunPlace &) const = default;
 };
 

@@ -54,7 +54,7 @@ std::string inMillis(Duration duration, int digits)
 
 std::string withoutZeros(std::string number)
 {
-    if (number.find('.') != std::string::npos) {
+    if (number.contains('.')) {
         number.erase(number.find_last_not_of('0') + 1);
         if (number.back() == '.')
             number.pop_back();

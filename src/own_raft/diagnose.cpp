@@ -59,7 +59,7 @@ Diagnosis diagnose(const RaftRecording &recording)
         diagnosis.finalStateText = phrase("Recording", "The recording has no events.");
         for (const RecorderSetupMistake &note : recording.setupMistakes)
             // Several servers may have recorded the same note.
-            if (diagnosis.finalStateText.find(note.text) == std::string::npos)
+            if (!diagnosis.finalStateText.contains(note.text))
                 diagnosis.finalStateText += ' ' + note.text + '.';
         return diagnosis;
     }

@@ -39,7 +39,7 @@ std::string adviceOf(const RuleDefinition &row, const RaftRecording &recording)
     if (row.fixCode.front())
         for (const RecordedStep &step : recording.steps)
             for (const auto &[ending, language] : kEndings)
-                if (step.place.at.find(ending) != std::string::npos)
+                if (step.place.at.contains(ending))
                     return row.advice + ": " + row.fixCode.at(language);
     return row.advice;
 }
@@ -142,7 +142,7 @@ std::string Evidence::name(std::int64_t server) const
 
 bool Evidence::hasFailedAndPrinted(const char *text) const
 {
-    return hasTestFailed() && recording.output.find(text) != std::string::npos;
+    return hasTestFailed() && recording.output.contains(text);
 }
 
 std::int64_t Evidence::runningMicrosBetween(std::size_t from, std::size_t to) const

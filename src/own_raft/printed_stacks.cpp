@@ -67,7 +67,7 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     const std::string_view state = goroutine.state;
     const std::vector<PrintedFrame> &frames = goroutine.frames;
     const auto test = std::ranges::find_if(frames, [](const PrintedFrame &frame) {
-        return frame.fileAndLine.find("_test.go:") != std::string_view::npos;
+        return frame.fileAndLine.contains("_test.go:");
     });
     if (test == frames.end())
         return;
@@ -88,7 +88,7 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
         return;
     // Go prints a goroutine's waiting time only if it is a minute or more. Waiting that long for a
     // lock, or to send on a channel, is certainly a bug. Waiting to receive may be intended.
-    const bool isCertain = state.find("minutes") != std::string_view::npos
+    const bool isCertain = state.contains("minutes")
                            && (locks || state.starts_with("chan send"));
     evidence.report(
         RuleId::CallHangs, evidence.recording.steps.size() - 1,

@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 from typing import Any, NamedTuple
 
@@ -17,6 +18,11 @@ class Source(NamedTuple):
     file: str
     directory: str
     flags: list[str]
+
+
+def llvm_tool(name: str) -> str:
+    """Returns the command for a tool of LLVM 22. On Debian, the name without a version may be an older one."""
+    return f"{name}-22" if shutil.which(f"{name}-22") else name
 
 
 def build_jobs() -> int:

@@ -1,7 +1,7 @@
 # Fails when a layer includes what it may not, or the root of the tree holds what it should not.
 # Usage: cmake -DSOURCE_DIR=<tree> -P layers.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/../../packaging/cmake/glob.cmake")
 
 # Each folder of src may include those that its line names, and all that these may.

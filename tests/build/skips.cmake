@@ -2,7 +2,7 @@
 # environment, that is a failure. A test that does not apply, such as one for another system, is not named.
 # Usage: cmake -DREPORT=<file of ctest --output-junit> -P skips.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 if(NOT EXISTS "${REPORT}") # ctest has only listed its tests
     return()

@@ -1,7 +1,7 @@
 # Fails when a text of the sources has no finished translation.
 # Usage: cmake -DSOURCE_DIR=<tree> -DLUPDATE=<program> -DWORK_DIR=<scratch> -P translations.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/../../packaging/cmake/glob.cmake")
 
 execute_process(COMMAND "${LUPDATE}" -version RESULT_VARIABLE result OUTPUT_QUIET ERROR_QUIET)

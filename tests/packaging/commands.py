@@ -50,17 +50,17 @@ class Run(Computer):
         self.assertIn(f"|-DQT_FOLDERS={self.home}/my env/lib/cmake/Qt6;{self.home}/lib/cmake/Qt6|", self.said)
 
     def test_a_build_that_fails_is_searched_for_a_lack_of_memory(self) -> None:
-        self.stand_in(self.bin / "cmake", '[ "$1" != --build ] || { echo Killed; exit 1; }; echo cmake version 3.25.1')
+        self.stand_in(self.bin / "cmake", '[ "$1" != --build ] || { echo Killed; exit 1; }; echo cmake version 4.4.4')
         self.assertEqual(self.call(str(self.bin / "bash"), str(self.tree / "packaging/run.sh")), 1)
         self.assert_said_in_order("Killed\n", f"-DLOG={self.tree}/build/quick/build.log|", "lack_of_memory.cmake\n")
         self.assertNotIn("called: flotilla", self.said)
 
     def test_a_newer_compiler_beside_an_old_one_is_used(self) -> None:
-        self.make_tools(self.home, gcc=11)
-        self.stand_in(self.bin / "g++-13", "sed s/__GNUC__/13/")
+        self.make_tools(self.home, gcc=15)
+        self.stand_in(self.bin / "g++-16", "sed s/__GNUC__/16/")
         self.environment["DISPLAY"] = ":0"
         self.run_sh()
-        self.assertEqual(self.out, f"g++-13, {self.bin}/cmake\n")
+        self.assertEqual(self.out, f"g++-16, {self.bin}/cmake\n")
 
     def test_fetched_tools_come_first(self) -> None:
         fetched = self.home / ".cache/flotilla/tools"
@@ -74,8 +74,8 @@ class Run(Computer):
 class Training(Computer):
     def test_in_git_bash_the_compilers_libraries_come_first(self) -> None:
         build = self.tree / "build/release"
-        (build / "CMakeFiles/3.25.1").mkdir(parents=True)
-        (build / "CMakeFiles/3.25.1/CMakeCXXCompiler.cmake").write_bytes(
+        (build / "CMakeFiles/4.4.4").mkdir(parents=True)
+        (build / "CMakeFiles/4.4.4/CMakeCXXCompiler.cmake").write_bytes(
             b'set(CMAKE_CXX_COMPILER "D:/my Qt/bin/g++.exe")\r\nset(CMAKE_CXX_COMPILER_ID "GNU")\r\n')
         self.stand_in(self.bin / "cmake")
         self.stand_in(self.bin / "find")

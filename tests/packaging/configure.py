@@ -80,6 +80,13 @@ class Configure(unittest.TestCase):
         self.assertRegex(self.said, r"These were tried:\n.*/conda/lib/cmake/Qt6\n.*QGuiApplication")
         self.assertFalse((self.tree / "build/quick/build.ninja").exists())
 
+    def test_the_tools_are_tried_again_when_flotilla_needs_newer_ones(self) -> None:
+        self.assertEqual(self.configure(QT), 0, self.said)
+        (self.tree / "packaging/cmake/language.cmake").write_text('message(FATAL_ERROR "It needs GCC 99.")', "utf-8")
+        self.assertEqual(self.configure(QT), 1)
+        self.assertIn("It needs GCC 99.", self.said)
+        self.assertFalse((self.tree / "build/quick/CMakeCache.txt").exists())
+
     def test_a_path_that_cmake_cannot_handle_is_named(self) -> None:
         for name, fault in ("Courses [2027", "its partner"), ("R&D", "character &"), ("C#", "character #"):
             self.tree = self.tree.parent.rename(self.home / name) / "flotilla"

@@ -43,7 +43,7 @@ class Debian(System):
         self.stand_in(self.bin / "dpkg-query", 'grep -qx -- "$3" "$COMPUTER/installed" && echo installed')
         self.stand_in(self.bin / "dpkg-deb", 'mkdir -p "$3/usr/bin" && cp "$0" "$3/usr/bin/etcd"')
         self.stand_in(self.bin / "sudo", SUDO)
-        self.offer("3.25.1-1", "4:12.2.0-3", "6.4.2+dfsg-10")
+        self.offer("4.4.4-1", "4:16.2.0-1", "6.4.2+dfsg-10")
 
     def offer(self, cmake: str, gcc: str, qt: str) -> None:
         self.stand_in(self.bin / "apt-cache",
@@ -73,7 +73,7 @@ class Debian(System):
         self.make_qt(self.home / "other", "6.2.4")
         self.assertEqual(self.deps(), 1)
         self.assertIn("Qt 6.4.2 or later", self.said)
-        self.assertNotIn("CMake 3.25", self.said)
+        self.assertNotIn("CMake 4.4", self.said)
 
     def test_optional_packages_come_with_a_required_one(self) -> None:
         self.bring_own_tools()
@@ -103,7 +103,7 @@ class Debian(System):
         self.make_tools(self.home, cmake="3.22.1", gcc=11)
         self.offer("3.22.1-1ubuntu1", "4:11.2.0-1ubuntu1", "6.2.4+dfsg-2ubuntu1")
         self.assertEqual(self.deps(processor="x86_64"), 1)
-        self.assert_said_in_order("CMake 3.25", "g++ 12", "Qt 6.4.2", "cmake 3.22.1, g++ 11.2.0, qt6-base-dev 6.2.4",
+        self.assert_said_in_order("CMake 4.4", "g++ 16", "Qt 6.4.2", "cmake 3.22.1, g++ 11.2.0, qt6-base-dev 6.2.4",
                                   "bash Miniforge3-Linux-x86_64.sh -b")
         self.assertNotIn("sudo", self.said)
 
@@ -111,9 +111,27 @@ class Debian(System):
         self.environment["FLOTILLA_FETCH"] = "yes"
         self.assertEqual(self.deps(), 0, self.said)
         self.assert_said_in_order("called: conda|create|", f"{self.home}/.cache/flotilla/tools|", "qt6-main",
-                                  "cxx-compiler")
+                                  "gxx>=16")
         self.assertEqual(self.deps(), 0, self.said)
         self.assertNotIn("conda|create", self.said)
+
+    def test_debian_12_gets_its_qt_if_the_tools_are_the_users_own(self) -> None:
+        self.offer("3.25.1-1", "4:12.2.0-3", "6.4.2+dfsg-10")
+        self.assertEqual(self.deps(), 1)
+        self.assertIn("too old: cmake 3.25.1, g++ 12.2.0.", self.said)
+        self.make_tools(self.home)
+        self.assertEqual(self.deps(), 0, self.said)
+        self.assertIn("qt6-base-dev", self.installed())
+        self.assertNotIn("g++", self.installed())
+
+    def test_each_family_of_compilers_has_its_own_least_version(self) -> None:
+        self.bring_own_tools()
+        self.offer("3.25.1-1", "4:12.2.0-3", "6.4.2+dfsg-10")
+        # The values of __clang_major__, __GNUC__, __apple_build_version__ and __MINGW32__.
+        for macros, least in ("_ {} _ _", 16), ("{} 4 _ _", 22), ("{} 4 1 _", 16), ("_ {} _ 1", 13):
+            for version in least - 1, least:
+                self.stand_in(self.bin / "c++", "echo " + macros.format(version))
+                self.assertEqual(self.deps() == 0, version == least, macros.format(version))
 
     def test_conda_fetches_only_with_consent(self) -> None:
         self.have_conda_and_no_root()
@@ -144,7 +162,7 @@ class Debian(System):
         self.make_tools(self.home, cmake="3.22.1")
         self.environment["FLOTILLA_FETCH"] = "yes"
         self.assertEqual(self.deps(), 0, self.said)
-        self.assertIn("|conda-forge|cmake>=3.25|ninja\n", self.said)
+        self.assertIn("|conda-forge|cmake>=4.4|ninja\n", self.said)
 
     def test_a_fetch_that_broke_off_is_not_used(self) -> None:
         self.have_conda_and_no_root()
@@ -213,14 +231,14 @@ class Others(System):
     def test_an_intel_mac_is_not_sent_to_homebrew(self) -> None:
         self.stand_in(self.bin / "brew", BREW)
         self.assertEqual(self.deps("Darwin", processor="x86_64"), 1)
-        self.assert_said_in_order("CMake 3.25", "Qt 6.4.2", "xcode-select --install")
-        self.stand_in(self.bin / "c++", "echo 15 4")
+        self.assert_said_in_order("CMake 4.4", "Qt 6.4.2", "xcode-select --install")
+        self.stand_in(self.bin / "c++", "echo 16 4 16000026")
         self.assertEqual(self.deps("Darwin", processor="x86_64"), 1)
         self.assertIn("Miniforge3-Darwin-x86_64.sh", self.said)
         self.assertNotIn("brew", self.said)
 
     def test_apple_silicon_with_an_older_macos_is_not_sent_to_homebrew(self) -> None:
-        self.stand_in(self.bin / "c++", "echo 15 4")
+        self.stand_in(self.bin / "c++", "echo 16 4 16000026")
         for version in ("13.7.8", "14.8"):
             self.stand_in(self.bin / "sw_vers", f"echo {version}")
             self.assertEqual(self.deps("Darwin"), 1)
@@ -236,7 +254,7 @@ class Others(System):
         self.assertIn("qt6-base", self.installed())
 
     def test_a_mac_without_homebrew_is_told_how_to_get_it(self) -> None:
-        self.stand_in(self.bin / "c++", "echo 15 4")
+        self.stand_in(self.bin / "c++", "echo 16 4 16000026")
         self.assertEqual(self.deps("Darwin"), 1)
         self.assertIn('/bin/bash -c "$(curl -fsSL https://raw.githubusercontent.com/Homebrew/install/HEAD/install.sh)"',
                       self.said)
@@ -247,7 +265,7 @@ class Others(System):
 
     def test_homebrew_installs_what_is_missing(self) -> None:
         self.stand_in(self.bin / "brew", BREW)
-        self.stand_in(self.bin / "c++", "echo 15 4")
+        self.stand_in(self.bin / "c++", "echo 16 4 16000026")
         self.stand_in(self.bin / "ninja")
         self.assertEqual(self.deps("Darwin"), 0, self.said)
         self.assertEqual(self.installed(), ["cmake", "qtbase", "qtsvg", "qttools", "ccache", "libzip", "libedit"])

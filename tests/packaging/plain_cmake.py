@@ -73,7 +73,7 @@ class Libedit(InFolder):
         """Both are stand-ins: a header, and an empty library."""
         fit = "#include <cstdio>\ninline int el_init_fd(...) { return 0; }\ninline char *el_wgets(...) { return 0; }\n"
         (self.build / "CMakeLists.txt").write_text(
-            f'cmake_minimum_required(VERSION 3.25)\nproject(Probe CXX)\nset(CMAKE_SYSTEM_PREFIX_PATH "{self.build}/apple")\n'
+            f'cmake_minimum_required(VERSION 4.4)\nproject(Probe CXX)\nset(CMAKE_SYSTEM_PREFIX_PATH "{self.build}/apple")\n'
             f'include("{ROOT}/packaging/cmake/libedit.cmake")\nmessage("fits: ${{LIBEDIT_FITS}} ${{LIBEDIT_LIBRARY}}")\n', "utf-8")
         for name, header, result in ("apple", "", "fits:  \n"), ("brew/opt/libedit", fit, "fits: 1 .*/brew/"):
             for file, text in ("include/histedit.h", header), ("lib/libedit.a", "!<arch>\n"):

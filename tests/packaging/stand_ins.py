@@ -45,7 +45,7 @@ class Computer(unittest.TestCase):
         if not (self.bin / "sw_vers").exists():
             self.stand_in(self.bin / "sw_vers", "echo 26.1")
 
-    def make_tools(self, prefix: Path, cmake: str = "3.25.1", gcc: int = 12) -> None:
+    def make_tools(self, prefix: Path, cmake: str = "4.4.4", gcc: int = 16) -> None:
         self.stand_in(prefix / "bin/cmake", f"echo cmake version {cmake}")
         self.stand_in(prefix / "bin/ninja", "echo c++ -c src/Unity/unit.cxx")
         self.stand_in(prefix / "bin/c++", f"sed s/__GNUC__/{gcc}/")

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <string_view>
 
 namespace {
 
@@ -28,7 +29,8 @@ int main(int argc, char **argv)
         return 0;
     }
     const QCoreApplication app(argc, argv);
-    // The library of Xcode 14.2 lacks these algorithms, which Flotilla uses everywhere.
+    // A new compiler may come with an old library, which lacks these.
+    static_assert(std::string_view("C++23").contains('+'));
     if (std::ranges::count(QSqlDatabase::drivers(), QStringLiteral("QSQLITE")) > 0)
         return 0;
     std::fputs("error: it has no driver for SQLite\n", stderr);

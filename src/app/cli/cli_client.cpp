@@ -109,7 +109,7 @@ std::string sentCommandWords(const std::string &command)
     if (!callIn(command))
         return commandWords(command);
     const std::string shown = shortenedText(command, SentenceRoom::kTerminal);
-    return shown.find('"') == std::string::npos ? '"' + shown + '"' : shown;
+    return shown.contains('"') ? shown : '"' + shown + '"';
 }
 
 /// Its commands one by one, and what became of them.

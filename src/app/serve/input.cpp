@@ -142,7 +142,7 @@ std::string faultOfUnedited(std::string_view line)
 #else
     constexpr std::size_t kTerminalLineBytes = 1023;
 #endif
-    if (line.find('\x1b') != std::string_view::npos)
+    if (line.contains('\x1b'))
         return "the line contains a cursor key, which this terminal stores as characters. Type it "
                "again, and correct with Backspace";
     if (line.size() >= kTerminalLineBytes)

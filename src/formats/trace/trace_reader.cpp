@@ -15,7 +15,7 @@ Error emptyTrace(const std::string &name)
 std::size_t TraceReader::mostBytesOf(std::string_view line)
 {
     constexpr std::size_t kBeginning = 200;
-    const bool isHeader = line.substr(0, kBeginning).find("\"header\"") != std::string_view::npos;
+    const bool isHeader = line.substr(0, kBeginning).contains("\"header\"");
     return isHeader ? UINT32_MAX : kMostLineBytes;
 }
 

@@ -50,7 +50,7 @@ act::CreateServer parseCreateAction(const ActionLine &line, const Names &names)
     if (!connect.empty() && connect != "all")
         create.connect.emplace();
     for (const NodeId id : names.serverIds())
-        if ((',' + connect + ',').find(',' + names.of(id) + ',') != std::string::npos)
+        if ((',' + connect + ',').contains(',' + names.of(id) + ','))
             create.connect->push_back(id);
     return create;
 }
@@ -61,7 +61,7 @@ act::Reconfig parseReconfigAction(const ActionLine &line, NodeId leader, const N
     act::Reconfig reconfig{leader, {}, std::nullopt};
     const std::string voters = ',' + line.option("voters") + ',';
     for (const NodeId id : names.serverIds())
-        if (voters.find(',' + names.of(id) + ',') != std::string::npos)
+        if (voters.contains(',' + names.of(id) + ','))
             reconfig.voters.push_back(id);
     return reconfig;
 }

@@ -212,7 +212,7 @@ void JsonReader::checkStringCharacters()
 void JsonReader::checkEscape()
 {
     const char letter = m_at + 1 < m_line.size() ? m_line[m_at + 1] : '\0';
-    if (std::string_view("\"\\/bfnrt").find(letter) != std::string_view::npos) {
+    if (std::string_view("\"\\/bfnrt").contains(letter)) {
         m_at += 2;
         return;
     }
@@ -277,7 +277,7 @@ void JsonReader::skip()
         rawText();
     else if (next == 't' || next == 'f')
         flag();
-    else if (!m_isStrict && std::string_view("-0123456789NI").find(next) != std::string_view::npos)
+    else if (!m_isStrict && std::string_view("-0123456789NI").contains(next))
         // Skip a number, NaN or Infinity.
         m_at = std::min(m_line.find_first_of(",]} \t", m_at), m_line.size());
     else

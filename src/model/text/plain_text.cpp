@@ -49,7 +49,7 @@ bool isByteOfNumber(std::string_view text, std::size_t at)
     if (at == 0 || !isDigit(at - 1))
         return text[at] == '-';
     return text[at] == ' ' ? isDigit(at + 2) && isDigit(at + 3)
-                           : std::string_view(".,:/-'").find(text[at]) != std::string_view::npos;
+                           : std::string_view(".,:/-'").contains(text[at]);
 }
 
 /// Returns the beginning and the end of the number that a cut at `at` would split. Returns `at`
@@ -91,7 +91,7 @@ std::size_t SentenceRoom::characters()
 
 bool hasEllipsis(std::string_view text)
 {
-    return text.find("…") != std::string_view::npos;
+    return text.contains("…");
 }
 
 /// Unicode 15, table 3-7: the second byte's range keeps out overlong forms, surrogates and what

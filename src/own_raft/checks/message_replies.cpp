@@ -46,7 +46,7 @@ void reportAlteredMessage(Evidence &evidence, std::size_t at)
         firstLineContaining(evidence.recording.output, "labgob error: lower-case");
     if (!warning.empty())
         extras.details.push_back({at, phrase("Recording", "The test printed: %1").arg(warning)});
-    extras.fitsUsualCause = call.place.at.find(".go:") != std::string::npos
+    extras.fitsUsualCause = call.place.at.contains(".go:")
                             && (changed.second.ends_with(" 0") || changed.second.ends_with(" false")
                                 || !warning.empty());
     extras.entries = {handler.request.prevIndex,

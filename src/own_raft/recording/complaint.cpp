@@ -46,11 +46,11 @@ TestComplaint::Kind kindOfComplaint(std::string_view line)
          {"Log size too large", LogTooLarge},
          {"logs were not trimmed", LogTooLarge}});
     for (const auto &[words, kind] : kWords)
-        if (line.find(words) != std::string_view::npos)
+        if (line.contains(words))
             return kind;
     if (line.starts_with("panic:") || line.starts_with("fatal error:"))
         return Crash;
-    return line.find("DATA RACE") != std::string_view::npos ? Race : Unknown;
+    return line.contains("DATA RACE") ? Race : Unknown;
 }
 
 /// Rates how much a line of a test's output says about the failure, from 0 for an empty line to 6.
@@ -59,7 +59,7 @@ int outputLineRelevance(std::string_view line)
     if (const TestComplaint::Kind kind = kindOfComplaint(line);
         kind != TestComplaint::Kind::Unknown)
         return kind == TestComplaint::Kind::Race ? 5 : 6;
-    const auto has = [line](const char *word) { return line.find(word) != std::string_view::npos; };
+    const auto has = [line](const char *word) { return line.contains(word); };
     if (has("Fatal") || has("apply error") || has("Error:") || has("Assertion"))
         return 4;
     if (has(".go:") && has(": ") && !has(" +0x"))
@@ -122,7 +122,7 @@ std::string firstLineContaining(const std::string &output, const char *text)
 {
     for (std::string_view rest = output; !rest.empty();)
         if (const std::string_view line = takeOutputLine(rest);
-            line.find(text) != std::string_view::npos)
+            line.contains(text))
             return std::string(line);
     return {};
 }

@@ -23,7 +23,7 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     std::ranges::transform(name, name.begin(), [](char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
     });
-    const auto has = [&](const char *word) { return name.find(word) != std::string::npos; };
+    const auto has = [&](const char *word) { return name.contains(word); };
     if (has("snapshot"))
         return RequestKind::Snapshot;
     if (has("append") || has("heartbeat") || request.hasPrevEntryAndEntryCount())

@@ -234,7 +234,7 @@ void correctAppliedIndexes(RaftRecording &recording)
             applied.insert(step.index);
     }
     if (applied.empty() || *applied.begin() != 2 || *applied.rbegin() != committed + 1
-        || recording.output.find("out of order") != std::string::npos)
+        || recording.output.contains("out of order"))
         return;
     for (RecordedStep &step : recording.steps)
         step.index -= step.kind == RecordedStep::Kind::Apply ? 1 : 0;

@@ -76,7 +76,7 @@ bool isDatabaseOf(const std::string &server, const QString &file,
     if (list && std::ranges::count(list->servers, server, &MemberList::Member::name) > 0)
         return true;
     const bool hasMark = QFileInfo::exists(WrittenMark(file).fileName());
-    if ((list && !hasMark) || server.find(' ') != std::string::npos)
+    if ((list && !hasMark) || server.contains(' '))
         return false;
     if (const auto owner = Database::ownerOf(file))
         return owner->server.toStdString() == server && (!list || owner->cluster == list->cluster);

@@ -91,7 +91,7 @@ bool FeedFilter::filterAcceptsRow(int row, const QModelIndex &) const
     const std::string &text = line.wholeText();
     if (!m_ascii.empty() && (contains(text, m_ascii) || contains(line.subject, m_ascii)))
         return true;
-    if (!m_ascii.empty() && m_ascii.find(' ') == std::string::npos)
+    if (!m_ascii.empty() && !m_ascii.contains(' '))
         return false; // then it isn't where the two meet, either
     return QString::fromStdString(line.subject + ' ' + text).contains(m_text, Qt::CaseInsensitive);
 }
