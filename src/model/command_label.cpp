@@ -91,8 +91,8 @@ bool isPlainKey(std::string_view key)
 /// URL.
 bool isStructuredKey(std::string key)
 {
-    const bool isAddress = key.contains("//")
-                           || (key.contains('/') && key.find('.') < key.find('/'));
+    const bool isAddress =
+        key.contains("//") || (key.contains('/') && key.find('.') < key.find('/'));
     const auto removed =
         std::erase_if(key, [](char c) { return c == ':' || c == '/' || c == '[' || c == ']'; });
     return removed > 0 && !isAddress && isPlainKey(key);
@@ -131,8 +131,7 @@ bool looksLikeSentence(Call::Kind kind, const std::string &key, std::string_view
         " the an me us him her them it this that these those my your "
         "our his their some all up out off on in to back down well ";
     const auto words = rest.empty() ? 0 : 1 + std::ranges::count(rest, ' ');
-    const bool isNoKey =
-        kStopWords.contains(' ' + key + ' ') || (key == "a" && words > 1);
+    const bool isNoKey = kStopWords.contains(' ' + key + ' ') || (key == "a" && words > 1);
     return isNoKey || words > (kind == Call::Kind::Get ? 0 : 2);
 }
 
@@ -193,8 +192,8 @@ std::string typedCommand(std::string_view text)
     const bool writes = kind == Call::Kind::Put || kind == Call::Kind::Append;
     // A guess counts only if its value was typed, and is not a placeholder of callMeantBy().
     const auto meant = writes ? callMeantBy(text) : std::nullopt;
-    const bool isComplete = meant && !meant->key.starts_with('"') && rest != meant->key
-                            && rest.contains(meant->value);
+    const bool isComplete =
+        meant && !meant->key.starts_with('"') && rest != meant->key && rest.contains(meant->value);
     return isComplete ? callText(*meant) : std::string(text);
 }
 

@@ -66,9 +66,8 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
 {
     const std::string_view state = goroutine.state;
     const std::vector<PrintedFrame> &frames = goroutine.frames;
-    const auto test = std::ranges::find_if(frames, [](const PrintedFrame &frame) {
-        return frame.fileAndLine.contains("_test.go:");
-    });
+    const auto test = std::ranges::find_if(
+        frames, [](const PrintedFrame &frame) { return frame.fileAndLine.contains("_test.go:"); });
     if (test == frames.end())
         return;
     const auto isRecorder = [](const PrintedFrame &frame) {
@@ -88,8 +87,7 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
         return;
     // Go prints a goroutine's waiting time only if it is a minute or more. Waiting that long for a
     // lock, or to send on a channel, is certainly a bug. Waiting to receive may be intended.
-    const bool isCertain = state.contains("minutes")
-                           && (locks || state.starts_with("chan send"));
+    const bool isCertain = state.contains("minutes") && (locks || state.starts_with("chan send"));
     evidence.report(
         RuleId::CallHangs, evidence.recording.steps.size() - 1,
         phrase("Recording", "A call of the test at %1 has not returned: it waits in %2 (%3)")

@@ -296,7 +296,7 @@ void TestEtcdCli::endsInOrderWhenItIsInterrupted()
                    write(QStringLiteral("cluster 1\nrun until leader\nsay \"ready\"\nrun 600s\n")),
                    QStringLiteral("--trace"), trace});
     QByteArray out;
-    QTRY_VERIFY_WITH_TIMEOUT((out += process.readAll()).contains("ready"), 60'000);
+    QTRY_VERIFY_WITH_TIMEOUT(out.append(process.readAll()).contains("ready"), 60'000);
     QVERIFY(out.contains(", heartbeat 100 ms, election timeout 1000 ms, without pre-vote"));
     ::kill(static_cast<pid_t>(process.processId()), SIGINT);
     QVERIFY(process.waitForFinished());

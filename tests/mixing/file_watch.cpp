@@ -11,7 +11,7 @@ void FileWatch::take(const Event &event, const Names &names)
                            || std::holds_alternative<what::PowerFailure>(event.body)
                            || std::holds_alternative<what::Damage>(event.body);
     // A server that begins without its file has a crash before the first action.
-    if (!m_fault.empty() || m_engine.recording().size() == 0 || !event.node.isServer()
+    if (!m_fault.empty() || m_engine.recording().empty() || !event.node.isServer()
         || !(isFailure || m_watchesAll))
         return;
     const ServerView &server = m_engine.server(event.node);

@@ -397,6 +397,7 @@ inline QJsonValue tolerance(const QJsonObject &question, const QString &history)
             return QStringLiteral("other faults");
     }
     const auto commits = [&](const std::optional<NodeId> &crashed) {
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): act() changes its run
         const Table table(start);
         if (crashed)
             table.act(act::Crash{*crashed});

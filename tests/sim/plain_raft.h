@@ -158,6 +158,7 @@ inline std::set<Terms> laterLeaders(const situation::Situation &start, char appe
             states.push_back(next);
     };
     for (std::size_t at = 0; at < states.size(); ++at) {
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): visit() moves the states
         const State now = states[at];
         for (std::size_t i = 0; i < now.logs.size(); ++i) {
             const auto votes =

@@ -12,9 +12,11 @@ fetch_from_conda "$folder" gxx=16 cmake=4.4
 sed -i 's/%{!static:-rpath /%{!static-libgcc:-rpath /' "$folder"/lib/gcc/*/*/*specs
 mkdir "$folder/path"
 ln -s "$folder"/bin/{cmake,cpack,ctest} "$folder/path"
-cat >"$folder/path/c++" <<END
+for name in cc gcc c++ g++; do
+    cat >"$folder/path/$name" <<END
 #!/bin/sh
-exec "$folder/bin/g++" --sysroot=/ "\$@"
+exec "$folder/bin/$name" --sysroot=/ "\$@"
 END
-chmod +x "$folder/path/c++"
+    chmod +x "$folder/path/$name"
+done
 echo "$folder/path"

@@ -61,7 +61,7 @@ private:
     [[nodiscard]] std::string concessionWords() const;
     [[nodiscard]] const std::string &actorName() const { return name(m_titleFacts.back()->who); }
     [[nodiscard]] bool hasOneActor() const { return m_actors.size() <= 1; }
-    [[nodiscard]] const Phrase &singularOrPlural(const Phrase &one, const Phrase &several) const
+    [[nodiscard]] Phrase singularOrPlural(const Phrase &one, const Phrase &several) const
     {
         return hasOneActor() ? one : several;
     }

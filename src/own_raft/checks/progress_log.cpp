@@ -96,6 +96,7 @@ void ProgressWatch::handleSuccessReply(const StepWithServerStates &callReturn,
         link.unsentEntryStreak.add(callReturn.step.callStep, callReturn.stepIndex,
                                    link.acknowledgedIndex);
     std::vector<std::int64_t> copies;
+    copies.reserve(m_watchedServers.size());
     for (std::size_t peer = 0; peer < m_watchedServers.size(); ++peer)
         copies.push_back(peer == call.server ? leader.lastIndex()
                                              : watched.links[peer].acknowledgedIndex);

@@ -121,8 +121,7 @@ TestComplaint parseComplaint(const std::string &output)
 std::string firstLineContaining(const std::string &output, const char *text)
 {
     for (std::string_view rest = output; !rest.empty();)
-        if (const std::string_view line = takeOutputLine(rest);
-            line.contains(text))
+        if (const std::string_view line = takeOutputLine(rest); line.contains(text))
             return std::string(line);
     return {};
 }

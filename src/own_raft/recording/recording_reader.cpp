@@ -121,8 +121,8 @@ Result<Done> RecordingReader::parseLine(std::string_view text, std::uint64_t num
         scan = scanRecordedLine(text.substr(last), m_ids);
     const bool isCutOff = !scan.problem.empty() && (scan.isCutOff || !text.ends_with('}'));
     // Detect the tail of a line whose beginning was overwritten by a shorter line.
-    const bool isRest = !isFirst && !text.starts_with('{') && text.ends_with('}')
-                        && text.contains('"');
+    const bool isRest =
+        !isFirst && !text.starts_with('{') && text.ends_with('}') && text.contains('"');
     if (!scan.problem.empty() && (isRest || text.contains('\0')))
         m_pendingCutOffLineError = wrong(
             phrase("Recording", "several processes have written over each other in this file. "

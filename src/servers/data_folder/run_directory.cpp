@@ -441,7 +441,7 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
         || !bookmarks().empty())
         return std::nullopt;
     auto journal = readJournal();
-    if (!journal || journal->run.end.turnsFirst > 0 || journal->run.actions.size() > 0)
+    if (!journal || journal->run.end.turnsFirst > 0 || !journal->run.actions.empty())
         return std::nullopt;
     return std::move(journal->run.begun);
 }
@@ -449,7 +449,7 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
 bool RunDirectory::hasActions() const
 {
     const auto journal = readJournal();
-    return journal && journal->run.actions.size() > 0;
+    return journal && !journal->run.actions.empty();
 }
 
 bool RunDirectory::holdsNothing() const
@@ -466,7 +466,7 @@ bool RunDirectory::holdsNothing() const
     if (!QFile::exists(journalFile()))
         return WrittenMark(journalFile()).read() == 0U && !QFile::exists(branchesFile());
     const auto journal = readJournal();
-    return journal && journal->run.actions.size() == 0;
+    return journal && journal->run.actions.empty();
 }
 
 bool RunDirectory::isUnfinishedStart() const

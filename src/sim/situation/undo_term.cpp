@@ -255,7 +255,9 @@ void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet rem
         TermRecord next = record;
         next.losers.insert(termSource);
         next.learnedTermFrom[server] = termSource;
-        if (TermRecord rejects = next; (rejects.before.allowedLogs[termSource] &= behind) != 0)
+        TermRecord rejects = next;
+        rejects.before.allowedLogs[termSource] &= behind;
+        if (rejects.before.allowedLogs[termSource] != 0)
             undoVotes(rejects, remainingServers);
         next.before.mustHaveBeenCandidates.insert(server);
         undoVotes(next, remainingServers);
