@@ -5,9 +5,9 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and a scanned file cannot join a unity build
 set(CMAKE_CXX_EXTENSIONS OFF)
 
-# Qt for Windows comes with its own MinGW, and a cross build takes the compiler that its system offers.
+# Qt for Windows comes with its own MinGW. A cross build and a Flatpak take the compiler that they are offered.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16
-    AND NOT MINGW AND NOT CMAKE_CROSSCOMPILING)
+    AND NOT MINGW AND NOT CMAKE_CROSSCOMPILING AND NOT DEFINED ENV{FLATPAK_ID})
     message(FATAL_ERROR "Flotilla needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
         "Name a newer compiler in CXX and configure with --fresh, or let packaging/run.sh get one.")
 endif()

@@ -14,6 +14,14 @@ finish-args: # the servers talk over the loopback
   - --socket=fallback-x11
   - --device=dri
 modules:
+  - name: cmake # only for the build, since that of the SDK may be too old
+    buildsystem: cmake-ninja
+    config-opts: [-DBUILD_TESTING=OFF]
+    cleanup: ['*']
+    sources:
+      - type: git
+        url: https://gitlab.kitware.com/cmake/cmake.git
+        tag: v4.4.4
   - name: flotilla
     buildsystem: simple
     build-commands:
