@@ -12,8 +12,10 @@ else()
     target_compile_options(flotilla_settings INTERFACE
         -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor
         -Woverloaded-virtual $<$<BOOL:${FLOTILLA_WERROR}>:-Werror>
-        # g++ sees uninitialized members in a std::variant or std::optional that is moved. clang-tidy looks for the real ones.
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+        # g++ sees uninitialized members in a std::variant that is moved, and overflows in std::sort of a short array.
+        # Its older versions see them in "text" + std::string too. clang-tidy and the sanitizers look for the real ones.
+        "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized;-Wno-array-bounds>"
+        "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-stringop-overflow;-Wno-stringop-overread>")
 endif()
 if(MSVC)
     target_compile_options(flotilla_settings INTERFACE /utf-8 /bigobj)
