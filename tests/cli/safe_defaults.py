@@ -266,7 +266,7 @@ class ClientKeys(InFolder):
         assert program.stdout
         ports = [int(program.stdout.readline().split(":")[-1]) for _ in range(15)]
         self.ask(program, "crash S1")
-        for port in ports * 100:
+        for port in ports * 100 + [ports[1]] * 300:
             self.addCleanup(socket.create_connection(("127.0.0.1", port)).close)
         for line in ["restart S1", "crash S1"] * 3:
             self.assertEqual(self.ask(program, line).get("error"), None)

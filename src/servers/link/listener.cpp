@@ -36,6 +36,14 @@ std::size_t strangersPerListener()
 #endif
 }
 
+/// Returns how long a silent connection may keep its place while others wait. With fewer places the
+/// time is shorter, so that a client behind a crowd gets in as soon as with all places.
+std::chrono::milliseconds graceOfSilentStranger()
+{
+    const auto places = static_cast<int>(strangersPerListener());
+    return kStrangerGrace * places / static_cast<int>(kMaxStrangers);
+}
+
 } // namespace
 
 Listener::Listener(Handshake::Admit admit, Guard guard, QObject *parent)
@@ -50,6 +58,7 @@ Listener::Listener(Handshake::Admit admit, Guard guard, QObject *parent)
     connect(m_server, &QTcpServer::newConnection, this, &Listener::takeConnections);
     connect(m_server, &QTcpServer::acceptError, this, &Listener::takeError);
     m_crowd.setSingleShot(true);
+    m_crowd.setTimerType(Qt::PreciseTimer); // another type may fire before the grace is over
     connect(&m_crowd, &QTimer::timeout, this, &Listener::takeConnections);
 }
 
@@ -86,11 +95,11 @@ void Listener::takeConnections()
     while (m_server->hasPendingConnections()) {
         if (m_strangers.size() >= strangersPerListener() && !turnAwayOne()) {
             if (!m_crowd.isActive())
-                m_crowd.start(kStrangerGrace);
+                m_crowd.start(graceOfSilentStranger());
             return;
         }
         auto *link = new PeerLink(m_server->nextPendingConnection(), m_admit, m_guard, this);
-        m_strangers.push_back({link, QDeadlineTimer(kStrangerGrace, Qt::PreciseTimer)});
+        m_strangers.push_back({link, std::chrono::steady_clock::now()});
         connect(link, &PeerLink::established, this, &Listener::letIn);
         connect(link, &PeerLink::broken, this, &Listener::tellStranger);
         connect(link, &PeerLink::closed, this, [this, link] {
@@ -128,7 +137,10 @@ void Listener::forget(PeerLink *link)
 /// Who has named the run is about to prove that he belongs to it; he goes last.
 bool Listener::turnAwayOne()
 {
-    const auto isOver = [](const Stranger &one) { return one.grace.hasExpired(); };
+    const auto isOver = [now = std::chrono::steady_clock::now(),
+                         silentGrace = graceOfSilentStranger()](const Stranger &one) {
+        return now - one.arrival >= (one.link->isPromising() ? kStrangerGrace : silentGrace);
+    };
     auto oldest = std::ranges::find_if(
         m_strangers, [&](const Stranger &one) { return isOver(one) && !one.link->isPromising(); });
     if (oldest == m_strangers.end())

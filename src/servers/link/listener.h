@@ -6,7 +6,6 @@
 #include "servers/link/peer_link.h"
 
 #include <QAbstractSocket>
-#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QString>
@@ -65,7 +64,7 @@ private:
     Guard m_guard;
     struct Stranger {
         PeerLink *link; ///< a child
-        QDeadlineTimer grace;
+        std::chrono::steady_clock::time_point arrival;
     };
     std::vector<Stranger> m_strangers; ///< the oldest first
     QTimer m_crowd;                    ///< runs while others wait outside
