@@ -539,7 +539,6 @@ private Q_SLOTS:
               "Ada Lovelace,a@x,A\nBo Li,b@x,B",
               "Our class\n\n2027001;Lovelace, Ada\n2027002;Li, Bo",
               "Ada\tLovelace\ta@x\nBo\tLi\tb@x",
-              // NOLINTNEXTLINE(readability-redundant-parentheses): they show that no comma is missing
               ("LastName,FirstName,ID,SIS Login ID,Section\n  Points Possible\nLovelace,Ada,1,a,A\n"
                "Li,Bo,2,b,A\nTest,Étudiant,3,0123456789abcdef0123456789abcdef01234567,A")})
             QTest::newRow(QByteArray(roster).simplified().constData()) << QByteArray(roster);
