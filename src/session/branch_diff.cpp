@@ -1,6 +1,7 @@
 #include "session/branch_diff.h"
 
 #include "session/backend/backend.h"
+#include "session/branch_course.h"
 
 #include <algorithm>
 
@@ -40,16 +41,9 @@ BranchDiff::BranchDiff(const BackendCheckpoint &left, const Engine &live)
 {
     const EngineState &state = left.engine->state;
     const Recording &theirs = state.recording;
-    const Recording &ours = live.recording();
-    const auto isShared = [&](std::size_t i) {
-        return theirs[i].at == ours[i].at && theirs[i].turnsFirst == ours[i].turnsFirst
-               && actionText(theirs[i].action, state.names)
-                      == actionText(ours[i].action, live.names());
-    };
-    while (m_liveActionsRead < std::min(theirs.size(), ours.size()) && isShared(m_liveActionsRead))
-        ++m_liveActionsRead;
-    m_lastCommonPlace = std::min(lastPlaceWith(m_liveActionsRead, theirs, state.place()),
-                                 lastPlaceWith(m_liveActionsRead, ours, live.place()));
+    m_lastCommonPlace = lastCommonPlace(theirs, state.names, state.place(), live.recording(),
+                                        live.names(), live.place());
+    m_liveActionsRead = m_lastCommonPlace.actions;
     for (std::size_t i = m_liveActionsRead; i < theirs.size(); ++i)
         m_missingActions.emplace(std::pair(theirs[i].at, actionText(theirs[i].action, state.names)),
                                  i);

@@ -1,6 +1,7 @@
 #include "session/branch_tree.h"
 
 #include "core/invariant.h"
+#include "session/branch_course.h"
 #include "session/branch_leader.h"
 #include "session/overwriting.h"
 
@@ -15,10 +16,15 @@ namespace {
 void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
 {
     const Timeline &timeline = end.timeline;
+    BranchCourse course{.id = branch.id, .timeline = timeline, .end = {.at = timeline.frontier()}};
     if (end.engine) {
         const EngineState &state = end.engine->state;
         branch.causeReplacement = causeReplacementOf(branch, state.recording, state.names);
+        course.actions = std::make_shared<const Recording>(state.recording);
+        course.end = state.place();
+        course.violations = state.violations;
     }
+    branch.course = std::make_shared<const BranchCourse>(std::move(course));
     const ClusterView view = timeline.at(timeline.end() - 1);
     branch.timeline = timeline;
     branch.end = timeline.frontier();

@@ -212,15 +212,14 @@ private Q_SLOTS:
         QVERIFY(view.place().to > held);
     }
 
-    /// A fork on the timeline opens the other branch.
-    void opensABranch()
+    void aClickOnAForkAsksForItsTime()
     {
         TapeView view;
         const TapePlace place = shown(view);
         view.setPartings({{Instant{200'000}, QStringLiteral("crash S1"), 7}});
         const QPoint fork(static_cast<int>(std::lround(place.x(Instant{200'000}))), 10);
         QVERIFY(view.wordsAt(fork).contains(QStringLiteral("crash S1")));
-        QSignalSpy opened(&view, &TapeView::branchRequested);
+        QSignalSpy opened(&view, &TapeView::partingRequested);
         QTest::mouseClick(&view, Qt::LeftButton, {}, fork);
         QCOMPARE(opened.size(), 1);
         QCOMPARE(opened.front().front().toInt(), 7);

@@ -273,7 +273,7 @@ private Q_SLOTS:
         QCOMPARE(watched.refused.size(), qsizetype(1));
     }
 
-    /// What a tape shows: only what lies on the way that is lived now.
+    /// A timeline marks these times.
     void tellsWhereOthersPart()
     {
         const auto branch = [](int id, int parent, std::int64_t parting) {
@@ -283,20 +283,15 @@ private Q_SLOTS:
             facts.parting = Instant{parting};
             return facts;
         };
-        const auto ids = [](const Branches &branches) {
-            std::vector<int> found;
-            for (const BranchFacts *parting : branches.partings())
-                found.push_back(parting->id);
-            return found;
-        };
-        Branches branches{1,
-                          {branch(1, 0, 0), branch(2, 1, 200), branch(3, 2, 180), branch(4, 1, 100),
-                           branch(5, 2, 300)}};
-        QCOMPARE(ids(branches), (std::vector{4, 2}));
-        branches.current = 2;
-        QCOMPARE(ids(branches), (std::vector{4, 3, 2, 5}));
-        branches.current = 3; // it left the second one before that left the first
-        QCOMPARE(ids(branches), (std::vector{4, 3}));
+        const Branches branches{1,
+                                {branch(1, 0, 0), branch(2, 1, 200), branch(3, 2, 180),
+                                 branch(4, 1, 100), branch(5, 2, 300)}};
+        QCOMPARE(branches.sharedUntil(1, 2), Instant{200});
+        QCOMPARE(branches.sharedUntil(2, 5), Instant{300});
+        QCOMPARE(branches.sharedUntil(1, 5), Instant{200});
+        // The third left the second before that left the first.
+        QCOMPARE(branches.sharedUntil(1, 3), Instant{180});
+        QCOMPARE(branches.sharedUntil(3, 4), Instant{100});
     }
 
     void refusesMoreBranchesThanItKeeps()

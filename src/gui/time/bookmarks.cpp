@@ -1,6 +1,7 @@
 #include "gui/time/bookmarks.h"
 
 #include "gui/base/words.h"
+#include "session/branch_course.h"
 
 #include <QInputDialog>
 #include <QLineEdit>
@@ -24,31 +25,6 @@ RunBookmark newBookmarkAt(const BranchPoint &point, const Snapshot &live)
     // No place lies within an action that moves the time.
     place = std::min(place, lastPlaceWith(place.actions, *live.actions, live.livePlace));
     return {place.at, {}, ActionDigests(*live.actions, live.timeline.names()).anchorAt(place)};
-}
-
-/// Returns nothing if the current branch has not passed the bookmark. One without an anchor is about the
-/// original run.
-std::optional<BranchPoint> pointOfBookmark(const RunBookmark &mark, const Snapshot &live,
-                                           std::optional<ActionDigests> &digests)
-{
-    if (mark.anchor && digests) {
-        if (!digests->hasPassed(mark, live.livePlace))
-            return std::nullopt;
-        return pointOf(live.timeline, live.actions->size(), mark.place());
-    }
-    if (mark.anchor) {
-        if (mark.at > live.branches->sharedUntil(static_cast<int>(mark.anchor->branch)))
-            return std::nullopt;
-        return BranchPoint{std::min(mark.anchor->turnsFirst, live.timeline.end() - 1), mark.at};
-    }
-    const Instant shared = live.branches->sharedUntil(live.branches->all.front().id);
-    if (mark.isOnlyFlag || mark.at > live.view->now + Duration{1})
-        return std::nullopt;
-    if (mark.at == shared && live.parting && live.parting->at == shared)
-        return pointOf(live.timeline, live.actions->size(), *live.parting);
-    if (mark.at >= shared)
-        return std::nullopt;
-    return BranchPoint{live.timeline.lastUpTo(mark.at), mark.at};
 }
 
 std::uint64_t lastMomentBefore(Instant at, const Timeline &timeline)
@@ -166,25 +142,9 @@ void Bookmarks::showFirst()
 void Bookmarks::locate()
 {
     const Snapshot &live = m_session->live();
-    const Timeline &timeline = live.timeline;
     m_shown.clear();
-    if (m_isSwitching || !live.view || timeline.isEmpty())
-        return;
-    std::optional<ActionDigests> digests;
-    if (live.actions)
-        digests.emplace(*live.actions, timeline.names());
-    for (const RunBookmark &mark : m_all) {
-        const auto point = pointOfBookmark(mark, live, digests);
-        if (point && point->moment >= timeline.first()
-            && point->at >= timeline.moment(timeline.first()).at)
-            m_shown.append({mark, placeAfter(timeline, point->moment, point->at)});
-        else if (point || !mark.anchor)
-            m_shown.append({mark});
-    }
-    std::stable_sort(m_shown.begin(), m_shown.end(), [](const auto &one, const auto &other) {
-        return std::pair(one.mark.at, one.place ? one.place->moment : 0)
-               < std::pair(other.mark.at, other.place ? other.place->moment : 0);
-    });
+    if (!m_isSwitching && live.view && !live.timeline.isEmpty() && !m_all.empty())
+        m_shown = bookmarksIn(courseOf(live, live.branches->current), *live.branches, m_all);
 }
 
 void Bookmarks::ask(const BranchPoint &point)

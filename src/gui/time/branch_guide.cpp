@@ -6,6 +6,9 @@
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
+#include "session/branch_course.h"
+
+#include <utility>
 
 namespace flotilla {
 
@@ -20,6 +23,10 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bo
     connect(session, &SessionLink::repeatLaterActionsRequested, this,
             [this] { m_bookmarkCountBeforeRepeat = m_session->shown().bookmarks.size(); });
     connect(session, &SessionLink::switched, this, &BranchGuide::showRepeatedActionsNotice);
+    connect(session, &SessionLink::switched, this, [this] {
+        if (const auto parting = std::exchange(m_partingToShow, std::nullopt))
+            Q_EMIT m_session->pointRequested(*parting);
+    });
     connect(session, &SessionLink::textsChanged, this, &BranchGuide::updateCommandsAndNotice);
     connect(session, &SessionLink::nothingRepeated, this, [session](const RepeatReport &report) {
         Q_EMIT session->inputRefused(repeatReportWords(report));
@@ -85,8 +92,14 @@ void BranchGuide::showBranchChangeNotice(const Snapshot &next, const Snapshot &b
 void BranchGuide::showContinuedNotice(const Snapshot &next, const Snapshot &before)
 {
     const BranchFacts &branch = *next.branches->find(next.branches->current);
+    // A presenter switches in order to tell the other ending. A lesson's pages lead by themselves.
+    if ((*m_commands)[CommandId::Present]->isChecked() && !next.isLesson())
+        m_partingToShow = partingOf(courseOf(next, branch.id),
+                                    courseOf(next, before.branches->current), *next.branches);
     const QString words =
-        tr("Branch “%1” continues at %2 s.").arg(branchTitle(branch), clockWords(next.view->now));
+        tr("Branch “%1” continues at %2 s.")
+            .arg(branchTitle(branch),
+                 clockWords(m_partingToShow ? m_partingToShow->at : next.view->now));
     if (!before.parting || before.branches->parent()->id != branch.id || next.isLesson()
         || usesBriefNotices())
         return m_bar->tell(MessageBar::Tone::Note, words);

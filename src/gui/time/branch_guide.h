@@ -4,6 +4,8 @@
 
 #include <QObject>
 
+#include <optional>
+
 namespace flotilla {
 
 class Bookmarks;
@@ -49,6 +51,8 @@ private:
     Bookmarks *m_bookmarks;
     MessageBar *m_bar;
     NoticeKind m_noticeKind = NoticeKind::Other;
+    /// The point to show once the switch to another branch is complete; empty to show its end.
+    std::optional<BranchPoint> m_partingToShow;
     bool m_isWindowCramped = false;
     /// The number of bookmarks that the current branch had when the user asked to repeat the parent
     /// branch's actions.

@@ -183,6 +183,15 @@ QString repeatReportWords(const RepeatReport &report)
     return lines.join(u'\n');
 }
 
+QString unplayedScriptWords(const Snapshot &shown)
+{
+    if (!shown.hasUnplayedScript)
+        return {};
+    return BranchWords::tr("It ends at %1, and lacks the rest of the scenario, which has not "
+                           "been played yet.")
+        .arg(clockText(shown.timeline.frontier()));
+}
+
 QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
 {
     QStringList words;
@@ -197,9 +206,7 @@ QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
                                  QDir::toNativeSeparators(folder)));
     }
     if (shown.hasUnplayedScript)
-        words << BranchWords::tr("It ends at %1, and lacks the rest of the scenario, which has not "
-                                 "been played yet.")
-                     .arg(clockText(shown.timeline.frontier()));
+        words << unplayedScriptWords(shown);
     if (const QStringList later = unreachedBookmarkCaptions(shown); !later.isEmpty())
         words << BranchWords::tr("It lacks the bookmarks that the run has not reached: %1.")
                      .arg(later.join(u", "));

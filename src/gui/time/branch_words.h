@@ -25,5 +25,7 @@ namespace flotilla {
 /// unplayed rest of a scenario, and bookmarks that the run has not reached. Returns "" if there is
 /// nothing to report. `folder` is the run's folder, or "" if the run is not stored.
 [[nodiscard]] QString unsavedPartsWords(const Snapshot &shown, const QString &folder);
+/// Returns a sentence for a saved or exported run whose scenario is still playing; otherwise "".
+[[nodiscard]] QString unplayedScriptWords(const Snapshot &shown);
 
 } // namespace flotilla

@@ -3,11 +3,11 @@
 #include "gui/base/words.h"
 #include "gui/input/commands.h"
 #include "gui/time/tape_view.h"
+#include "session/branch_course.h"
 
 #include <QAction>
 #include <QHBoxLayout>
 #include <QMenu>
-#include <QSet>
 #include <QToolButton>
 
 #include <utility>
@@ -41,13 +41,30 @@ void TapeBar::follow(SessionLink *session, const Commands *commands)
     connect(session, &SessionLink::frameChanged, this, &TapeBar::show);
     connect(m_tape, &TapeView::lookRequested, session, &SessionLink::instantRequested);
     connect(m_tape, &TapeView::pointRequested, session, &SessionLink::pointRequested);
-    connect(m_tape, &TapeView::branchRequested, session, &SessionLink::goToBranchRequested);
+    connect(m_tape, &TapeView::partingRequested, this, [session](int branch, Instant at) {
+        // The time alone would show the state after the action that began the branch.
+        const Snapshot &live = session->live();
+        const BranchPoint point = partingOf(courseOf(live, live.branches->current),
+                                            courseOf(live, branch), *live.branches);
+        if (point.at == at)
+            Q_EMIT session->pointRequested(point);
+        else
+            Q_EMIT session->instantRequested(at);
+    });
     connect(m_tape, &TapeView::stepRequested, this,
             [commands](int by) { (*commands)[by < 0 ? StepBack : Step]->trigger(); });
     m_tape->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(m_tape, &QWidget::customContextMenuRequested, this, [=, this](QPoint at) {
         auto *menu = new QMenu(m_tape);
         menu->setAttribute(Qt::WA_DeleteOnClose);
+        for (const TapeView::Parting &parting : m_tape->partingsAt(at)) {
+            QString title = briefBranchTitle(*m_branches->find(parting.branch));
+            menu->addAction(tr("Switch to “%1”").arg(title.replace(u'&', QStringLiteral("&&"))),
+                            session, [session, id = parting.branch] {
+                                Q_EMIT session->goToBranchRequested(id);
+                            });
+        }
+        menu->addSeparator();
         const Timeline &timeline = session->shown().timeline;
         if (const auto wait = session->shown().can.repeats && !timeline.isEmpty()
                                   ? waitForLeader(timeline, timeline.lastUpTo(m_tape->place().at(at.x())))
@@ -98,16 +115,10 @@ void TapeBar::showBranches(const BranchesPtr &branches)
 {
     m_branches = branches;
     QList<TapeView::Parting> partings;
-    QSet<int> way; // that the run has gone: there the other branch is the parent
-    for (const BranchFacts *each = branches->find(branches->current); each;
-         each = branches->find(each->parent))
-        way.insert(each->id);
-    for (const BranchFacts *branch : branches->partings()) {
-        const BranchFacts *other =
-            way.contains(branch->id) ? branches->find(branch->parent) : branch;
-        if (other)
-            partings.append({branch->parting, branchTitle(*other), other->id});
-    }
+    for (const BranchFacts &other : branches->all)
+        if (const Instant at = branches->sharedUntil(branches->current, other.id);
+            other.id != branches->current && at >= Instant{})
+            partings.append({at, branchTitle(other), other.id});
     m_tape->setPartings(std::move(partings));
     const auto count = static_cast<int>(branches->all.size());
     m_branchesList->setText(tr("%1 branches").arg(count));

@@ -127,18 +127,15 @@ const ShownBookmark *TapeView::bookmarkAt(QPointF point) const
     return nearest;
 }
 
-const TapeView::Parting *TapeView::partingAt(QPointF point) const
+QList<TapeView::Parting> TapeView::partingsAt(QPointF point) const
 {
-    const TapePlace where = place();
-    if (point.y() > m_theme.readingSize() * 1.6) // below the band, signs of the run itself
-        return nullptr;
-    if (const ShownBookmark *flag = bookmarkAt(point);
-        flag && flag->place && point.x() > where.x(flag->mark.at) + 1) // its cloth covers the sign
-        return nullptr;
-    for (const Parting &parting : m_partings)
-        if (std::abs(where.x(parting.at) - point.x()) < m_theme.readingSize() * 0.6)
-            return &parting;
-    return nullptr;
+    const auto distance = [&, where = place()](const Parting &parting) {
+        return std::abs(where.x(parting.at) - point.x());
+    };
+    QList<Parting> found = m_partings;
+    found.removeIf([&](const Parting &one) { return distance(one) >= m_theme.readingSize() * 0.6; });
+    std::ranges::stable_sort(found, {}, distance);
+    return found;
 }
 
 TapeView::Range TapeView::whole() const
@@ -191,13 +188,14 @@ void TapeView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton || m_tape.isEmpty())
         return QWidget::mousePressEvent(event);
-    if (const Parting *parting = partingAt(event->position())) {
-        Q_EMIT branchRequested(parting->branch);
-        return;
-    }
     m_drags = true;
     const ShownBookmark *flag = bookmarkAt(event->position());
-    if (flag && flag->place && !tapeSignAt(m_tape, place(), event->position(), m_theme))
+    const QList<Parting> forks = partingsAt(event->position());
+    // Forks are in the band, above the signs of the run itself. A flag's cloth covers a fork.
+    const bool isOnCloth = flag && flag->place && event->position().x() > place().x(flag->mark.at) + 1;
+    if (!forks.isEmpty() && !isOnCloth && event->position().y() <= m_theme.readingSize() * 1.6)
+        Q_EMIT partingRequested(forks.front().branch, forks.front().at);
+    else if (flag && flag->place && !tapeSignAt(m_tape, place(), event->position(), m_theme))
         Q_EMIT pointRequested(flag->place->point());
     else
         Q_EMIT lookRequested(timeAt(event->position()));
@@ -223,8 +221,6 @@ void TapeView::mouseMoveEvent(QMouseEvent *event)
     if (!m_held)
         m_held = whole();
     m_pointed = place().at(event->position().x());
-    setCursor(!m_drags && partingAt(event->position()) ? Qt::PointingHandCursor
-                                                       : Qt::SizeHorCursor);
     if (m_drags)
         dragTo(event->position().x());
     update();
@@ -322,9 +318,12 @@ QString TapeView::wordsAt(QPointF point) const
     if (const ShownBookmark *flag = bookmarkAt(point))
         words << tr("bookmark at %1: %2")
                      .arg(clockText(flag->mark.at), drawnPartOf(flag->mark.caption));
-    if (const Parting *parting = partingAt(point))
-        words << tr("Another branch starts at %1: %2. Click to switch to it.")
-                     .arg(clockText(parting->at), parting->title);
+    const QList<Parting> forks = partingsAt(point);
+    for (const Parting &parting : forks)
+        words << tr("another branch parts at %1: %2")
+                     .arg(clockText(parting.at), drawnPartOf(parting.title));
+    if (!forks.isEmpty())
+        words << tr("Right-click to switch branches.");
     if (const Tape::Stretch *term = m_tape.termAt(at); term && m_tape.hasLengths()) {
         const QString length = lengthWords(m_tape.endOf(*term) - term->from);
         words << (term->leader

@@ -25,13 +25,15 @@ public:
     /// seen: the instant that the window shows.
     void show(const Timeline &timeline, Instant seen, bool isPast);
 
-    /// Where another branch of the run begins. A click opens it.
+    /// Where another branch leaves the current one. A fork marks that time.
     struct Parting {
         Instant at;
         QString title;
         int branch = 0;
     };
     void setPartings(QList<Parting> partings);
+    /// Returns the branches whose fork is at the x coordinate of `point`, the nearest first.
+    [[nodiscard]] QList<Parting> partingsAt(QPointF point) const;
 
     void setBookmarks(const ShownBookmarks &bookmarks);
 
@@ -59,7 +61,8 @@ public Q_SLOTS:
 Q_SIGNALS:
     void lookRequested(flotilla::Instant at);
     void pointRequested(const flotilla::BranchPoint &point);
-    void branchRequested(int branch);
+    /// Emitted for a click on a fork, which asks to show the moment where `branch` parts.
+    void partingRequested(int branch, flotilla::Instant at);
     /// With the keyboard: one event back (-1) or forth (1).
     void stepRequested(int by);
 
@@ -88,7 +91,6 @@ private:
     void follow();
     void dragTo(qreal x);
     [[nodiscard]] const ShownBookmark *bookmarkAt(QPointF point) const;
-    [[nodiscard]] const Parting *partingAt(QPointF point) const;
 
     Tape m_tape;
     Theme m_theme;

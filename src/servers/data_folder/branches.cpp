@@ -10,11 +10,11 @@ const BranchFacts *Branches::find(int id) const
     return found == all.end() ? nullptr : &*found;
 }
 
-Instant Branches::sharedUntil(int id) const
+Instant Branches::sharedUntil(int oneId, int otherId) const
 {
     Instant until = Instant::never();
-    const BranchFacts *one = find(current);
-    const BranchFacts *other = find(id);
+    const BranchFacts *one = find(oneId);
+    const BranchFacts *other = find(otherId);
     while (one && other && one != other) {
         const BranchFacts *&younger = one > other ? one : other;
         until = std::min(until, younger->parting);
@@ -31,20 +31,6 @@ std::vector<int> Branches::withChildren(int id) const
         if (std::find(ids.begin(), ids.end(), branch.parent) != ids.end())
             ids.push_back(branch.id);
     return ids;
-}
-
-std::vector<const BranchFacts *> Branches::partings() const
-{
-    std::vector<const BranchFacts *> found;
-    Instant until = Instant::never(); // how far the way lived now goes along that branch
-    for (const BranchFacts *way = find(current); way; way = find(way->parent)) {
-        for (const BranchFacts &branch : all)
-            if (branch.parent == way->id && branch.parting <= until)
-                found.push_back(&branch);
-        until = std::min(until, way->parting);
-    }
-    std::ranges::sort(found, {}, &BranchFacts::parting);
-    return found;
 }
 
 } // namespace flotilla

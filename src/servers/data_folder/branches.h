@@ -13,6 +13,8 @@
 
 namespace flotilla {
 
+struct BranchCourse;
+
 /// One of the ways that a run has gone, for who looks. What it had come to is told as it stood when it
 /// was left; of the one that is lived now a snapshot tells more.
 struct BranchFacts {
@@ -33,6 +35,8 @@ struct BranchFacts {
     /// Has a value if `cause` is a setting that the branch no longer has. The value is the setting
     /// that names the branch instead, in the scenario language, or "" if there is none. Not stored.
     std::optional<QString> causeReplacement = {};
+    /// The branch as it was left; null if it has never been left. Not stored. See courseOf().
+    std::shared_ptr<const BranchCourse> course = {};
 };
 
 /// All ways that a run has gone.
@@ -46,12 +50,10 @@ struct Branches {
     [[nodiscard]] const BranchFacts *find(int id) const;
     /// Returns the parent of the current branch; nullptr in the original run.
     [[nodiscard]] const BranchFacts *parent() const { return find(find(current)->parent); }
-    /// Returns the time up to which another branch has the past of the current one.
-    [[nodiscard]] Instant sharedUntil(int id) const;
+    /// Returns the time up to which two branches have the same past; never for a branch and itself.
+    [[nodiscard]] Instant sharedUntil(int oneId, int otherId) const;
     /// It and all that parted from it, and from those.
     [[nodiscard]] std::vector<int> withChildren(int id) const;
-    /// Those that part from the way that is lived now, or by which that has parted from another.
-    [[nodiscard]] std::vector<const BranchFacts *> partings() const;
 };
 using BranchesPtr = std::shared_ptr<const Branches>;
 
