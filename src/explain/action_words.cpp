@@ -48,7 +48,7 @@ std::string settingChangeWords(const std::string &name, const std::string &value
                                 : phrase("Action", "let leaders send entries with heartbeats");
     if (name == "persist")
         return value == "implicit" ? phrase("Action", "let servers save automatically")
-                                   : phrase("Action", "let saves wait for your request");
+                                   : phrase("Action", "let saves wait until they are requested");
     if (name == "membership")
         return value == "joint" ? phrase("Action", "let members change by joint consensus")
                                 : phrase("Action", "let members change one at a time");
