@@ -120,7 +120,7 @@ complete -c flotilla-cli -n $situation -l language -x -a 'en zh_CN'
 
 set -l bench '__fish_seen_subcommand_from bench'
 complete -c flotilla-cli -n $bench -l json
-complete -c flotilla-cli -n $bench -f -a 'pure timeline branch search elections situation servers guard paint window faults etcd'
+complete -c flotilla-cli -n $bench -f -a 'pure timeline branch search elections situation servers guard paint slides window faults etcd'
 
 complete -c flotilla-cli -n '__fish_seen_subcommand_from recorder' -a 'go cpp python'
 complete -c flotilla-cli -n '__fish_seen_subcommand_from check' -l together

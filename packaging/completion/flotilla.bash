@@ -43,7 +43,7 @@ _flotilla_cli() {
             grade) words="--out --separator --roster --gradebook --help" ;;
             sheet) words="--out --key --student --students --paper --language --help" ;;
             situation) words="--json --as --out --show --figure --answers --language --help" ;;
-            bench) words="--json pure timeline branch search elections situation servers guard paint window faults etcd" ;;
+            bench) words="--json pure timeline branch search elections situation servers guard paint slides window faults etcd" ;;
             esac
             [[ $word == -* || ${COMP_WORDS[1]} == bench || ${COMP_WORDS[1]} == question || ( ${COMP_WORDS[1]} == recorder && $COMP_CWORD -eq 2 ) ]] || { compopt -o default; return; }
         fi

@@ -372,10 +372,6 @@
         <translation>让服务器自动保存</translation>
     </message>
     <message>
-        <source>let saves wait for your request</source>
-        <translation>让保存等待你的请求</translation>
-    </message>
-    <message>
         <source>certain %1</source>
         <translation>某些 %1</translation>
     </message>
@@ -426,6 +422,10 @@
     <message>
         <source>the client timeout</source>
         <translation>客户端超时</translation>
+    </message>
+    <message>
+        <source>let saves wait until they are requested</source>
+        <translation>让持久化等到有请求时才进行</translation>
     </message>
 </context>
 <context>
@@ -8354,6 +8354,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>remove server</source>
         <translation>移除服务器; remove server</translation>
     </message>
+    <message>
+        <source>share colleague coworker friend email PowerPoint ppt pptx Keynote</source>
+        <extracomment>Each of these words asks for sharing. Keep the English words too.</extracomment>
+        <translation>分享 同事 朋友 邮件 share colleague coworker friend email PowerPoint ppt pptx Keynote</translation>
+    </message>
+    <message>
+        <source>send show export save run story talk slides presentation link file students class</source>
+        <extracomment>These words may accompany one that asks for sharing. Keep the English words too.</extracomment>
+        <translation>发给同事 发送给同事 分享给同事 发给朋友 分享给朋友 分享给学生 分享运行 分享链接 导出 幻灯片 send show export save run story talk slides presentation link file students class</translation>
+    </message>
 </context>
 <context>
     <name>OwnCase</name>
@@ -9116,6 +9126,26 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>port %1</source>
         <translation>端口 %1</translation>
+    </message>
+    <message>
+        <source>It continues from page %1.</source>
+        <translation>它接续第 %1 页。</translation>
+    </message>
+    <message>
+        <source>It begins before page 1.</source>
+        <translation>它始于第 1 页之前。</translation>
+    </message>
+    <message>
+        <source>Another ending: %1</source>
+        <translation>另一种结局：%1</translation>
+    </message>
+    <message>
+        <source>page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>another ending from here: page %1</source>
+        <translation>从这里开始的另一种结局：第 %1 页</translation>
     </message>
 </context>
 <context>
@@ -15756,6 +15786,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Crash the selected server, and drop all its messages that have not arrived yet</source>
         <translation>让选中的服务器崩溃，并丢弃它所有尚未送达的消息</translation>
     </message>
+    <message>
+        <source>Export sli&amp;des…</source>
+        <translation>导出幻灯片(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Save the story and its endings as a PDF, with a page for each step and bookmark</source>
+        <translation>把故事及其各种结局保存为 PDF，每个步骤和书签各占一页</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -21133,6 +21171,49 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
+    <name>flotilla::SlideExport</name>
+    <message>
+        <source>There are no slides yet, since nothing has happened. Play the run first.</source>
+        <translation>还没有发生任何事，所以没有幻灯片。请先播放这次运行。</translation>
+    </message>
+    <message>
+        <source>This run needs more than %1 slides.</source>
+        <translation>这次运行需要的幻灯片超过 %1 页。</translation>
+    </message>
+    <message>
+        <source>The visible range has no step and no bookmark.</source>
+        <translation>可见范围内没有步骤，也没有书签。</translation>
+    </message>
+    <message>
+        <source>The visible range needs more than %1 slides.</source>
+        <translation>可见范围需要的幻灯片超过 %1 页。</translation>
+    </message>
+    <message>
+        <source>Turn the mouse wheel on the timeline to zoom to a part.</source>
+        <translation>在时间线上滚动鼠标滚轮，可放大其中一段。</translation>
+    </message>
+    <message>
+        <source>Export the visible range</source>
+        <translation>导出可见范围</translation>
+    </message>
+    <message>
+        <source>Export slides</source>
+        <translation>导出幻灯片</translation>
+    </message>
+    <message>
+        <source>PDF, one page per step (*.pdf)</source>
+        <translation>PDF，每个步骤一页 (*.pdf)</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>It lacks the branches that have no name and no bookmark: %1.</source>
+        <translation>其中不含既没有名称也没有书签的分支：%1。</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::SpeedSlider</name>
     <message>
         <source>Left is slower, right is faster. The notch is the normal pace</source>
@@ -21428,6 +21509,10 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>Live</source>
         <translation>实时</translation>
     </message>
+    <message>
+        <source>Switch to “%1”</source>
+        <translation>切换到“%1”</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::TapeView</name>
@@ -21476,10 +21561,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%1 成为领导者</translation>
     </message>
     <message>
-        <source>Another branch starts at %1: %2. Click to switch to it.</source>
-        <translation>另一个分支从 %1 开始：%2。点击即可切换。</translation>
-    </message>
-    <message>
         <source>%1 does not reply</source>
         <translation>%1 没有回复</translation>
     </message>
@@ -21502,6 +21583,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>%1 without a working leader</source>
         <translation>%1 没有正常工作的领导者</translation>
+    </message>
+    <message>
+        <source>another branch parts at %1: %2</source>
+        <translation>另一个分支在 %1 分出：%2</translation>
+    </message>
+    <message>
+        <source>Right-click to switch branches.</source>
+        <translation>右键点击可切换分支。</translation>
     </message>
 </context>
 <context>

@@ -14,6 +14,7 @@
 #include "gui/files/file_commands.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/link_commands.h"
+#include "gui/files/slide_export.h"
 #include "gui/finder/run_finder.h"
 #include "gui/input/key_texts.h"
 #include "gui/input/touch_handler.h"
@@ -156,6 +157,14 @@ void MainWindow::makeBranches()
 {
     connect(m_ui->tapeBar, &TapeBar::branchesRequested, this,
             [this] { m_side->choose(CommandId::ShowBranches); });
+    connect(m_session, &SessionLink::goToBranchRequested, this, [this] {
+        // The list would give away how the other ending goes.
+        if (on(CommandId::Present).isChecked()
+            && m_side->chosenPanel() == CommandId::ShowBranches) {
+            m_side->choose(std::nullopt);
+            focusStage();
+        }
+    });
     connect(m_bin, &BranchBin::changed, this, [this] { showAtCursor(m_session->live()); });
     connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
     connect(m_side->branchesPanel(), &BranchesPanel::removeRequested, this, [this](int id) {
@@ -207,6 +216,14 @@ void MainWindow::makeFiles()
     m_commands->when(CommandId::CopyMermaid, this,
                      [this] { m_files->copyMermaid(m_diagram->toMermaid()); });
     connect(m_side->whyPanel(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
+    const auto emptyDeck = [this] {
+        return Deck{.title = m_opener->hasOwnTitle() ? m_opener->title() : QString(),
+                    .theme = m_ui->canvas->theme(),
+                    .wishes = m_ui->canvas->options().wishes};
+    };
+    new SlideExport(
+        {m_session, m_commands, m_files, m_bookmarks, &m_ui->tapeBar->tape(), m_messages},
+        emptyDeck, this);
     auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
     connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
     connect(links, &LinkCommands::noticeRequested, m_files, &FileCommands::told);

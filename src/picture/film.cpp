@@ -1,12 +1,10 @@
 #include "picture/film.h"
 
-#include "explain/comparisons.h"
 #include "explain/telling/step_clock.h"
 #include "formats/files/held_files.h"
 #include "model/time_text.h"
 #include "picture/gif_writer.h"
 #include "picture/moving_picture.h"
-#include "picture/stage/disk_marks.h"
 #include "picture/stage/stage_painter.h"
 #include "picture/text.h"
 
@@ -23,20 +21,6 @@ namespace flotilla {
 
 namespace {
 
-Error cannotWrite(const QString &name, const QString &why)
-{
-    return fileError(Text::tr("%1 cannot be written: %2. Choose another place.")
-                         .arg(QDir::toNativeSeparators(name), why));
-}
-
-Error brokenOff()
-{
-    return {Text::tr("The export was cancelled. Nothing was written.").toStdString(),
-            Fault::Refused};
-}
-
-constexpr Telling kFilmTelling{.isForOthers = true};
-
 /// Returns the layout of the stage in a frame of `film`, with text of the size in `theme`.
 StageLayout stageLayoutIn(const Film &film, const ClusterView &view, const Theme &theme)
 {
@@ -44,19 +28,6 @@ StageLayout stageLayoutIn(const Film &film, const ClusterView &view, const Theme
                          {.wishes = film.wishes,
                           .hasFooter = film.diagram.has_value(),
                           .isPresented = !film.diagram && theme.scale > 1});
-}
-
-/// Returns the number of columns in which `table` shows the text of a command.
-std::ptrdiff_t countShownCommands(const LogTable &table, const ClusterView &view)
-{
-    const LogColumns columns(table, view);
-    return std::ranges::count_if(columns.all(), [&](const LogColumn &column) {
-        const auto hasCommand = [at = column.first](const ServerView &server) {
-            return server.log.has(at) && server.log.at(at).command;
-        };
-        return column.kind == LogColumn::Kind::Wide
-               && std::ranges::any_of(view.servers, hasCommand);
-    });
 }
 
 /// Returns the number of frames at the constant Film::pace, without the pauses at bookmarks. The
@@ -70,13 +41,10 @@ std::size_t framesAtConstantPace(const Film &film)
 
 /// Returns the number of frames for which the film pauses at `bookmark`. Returns 0 if the bookmark
 /// is outside the film's time range, or if Film::isStage is false.
-std::size_t framesOfBookmark(const Film &film, const Film::Bookmark &bookmark)
+std::size_t framesOfBookmark(const Film &film, const ExportedBookmark &bookmark)
 {
     constexpr double kSecondsToLook = 1;
-    const Instant at = bookmark.point.at;
-    // Accept a bookmark just outside the range, because users type rounded times for its ends.
-    constexpr Duration kSlack = Duration::millis(1);
-    if (!film.isStage || at + kSlack < film.from || at > film.to + kSlack)
+    if (!film.isStage || !bookmark.isWithin(film.from, film.to))
         return 0;
     const double seconds = readingSeconds(bookmark.caption.toStdString(), {}) + kSecondsToLook;
     return static_cast<std::size_t>(std::ceil(seconds * film.framesPerSecond));
@@ -92,7 +60,7 @@ std::vector<Film::Shot> shotsAtConstantPace(const Film &film)
         shot.moment = film.timeline.lastUpTo(shot.at);
         if (film.pace <= kFastestTold)
             shot.news =
-                newsAt(film.timeline, placeInPlay(film.timeline, shot.moment, shot.at), kFilmTelling);
+                newsAt(film.timeline, placeInPlay(film.timeline, shot.moment, shot.at), kAudienceTelling);
     }
     return all;
 }
@@ -116,7 +84,7 @@ std::vector<Film::Shot> shotsInSteps(const Film &film)
         clock.pass(all.empty() ? 0 : 1.0 / film.framesPerSecond);
         now = clock.now();
         moment = clock.momentIn(timeline, moment);
-        all.push_back({moment, now, clock.news(timeline, kFilmTelling)});
+        all.push_back({moment, now, clock.news(timeline, kAudienceTelling)});
     }
     return all;
 }
@@ -127,15 +95,9 @@ PassingMarks passingMarksIn(const Film &film, const std::vector<Film::Shot> &sho
     PassingMarks marks;
     if (!film.isStage || film.diagram)
         return marks;
-    for (std::size_t i = 0; i < shots.size(); ++i) {
-        if (i > 0 && shots[i].moment == shots[i - 1].moment)
-            continue;
-        const ClusterView view = film.timeline.at(shots[i].moment);
-        marks = withDiskMarks(marks, view);
-        marks.nextIndex = marks.nextIndex
-                          || (view.leader() != nullptr && !logProbesOf(view, *view.leader()).empty());
-        marks.compared = marks.compared || marks.nextIndex || !entriesDecidingVotes(view).empty();
-    }
+    for (std::size_t i = 0; i < shots.size(); ++i)
+        if (i == 0 || shots[i].moment != shots[i - 1].moment)
+            marks = withMarksOf(marks, film.timeline.at(shots[i].moment));
     return marks;
 }
 
@@ -155,8 +117,7 @@ public:
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
         const Film::Shot &shot = m_shots[static_cast<std::size_t>(number)];
-        ClusterView view = m_film.timeline.at(shot.moment);
-        view.now = std::max(view.now, shot.at);
+        const ClusterView view = viewAt(m_film.timeline, {shot.moment, shot.at});
         if (m_film.isStage)
             paintStage(painter, view, shot);
         else
@@ -172,15 +133,10 @@ private:
         const Timeline &timeline = m_film.timeline;
         StageContent content;
         const std::uint64_t moment = shot.moment;
-        std::vector<Violation> violations = m_film.violations;
-        std::erase_if(violations, [seq = timeline.moment(moment).seq](const Violation &one) {
-            return one.seq > seq;
-        });
-        content.headline =
-            withNews(headlineOf(view, timeline.options(moment), violations, &timeline), shot.news);
+        content.headline = headlineAt(timeline, moment, view, m_film.violations, shot.news);
         if (!shot.bookmark.isEmpty())
             content.headline = withBookmark(std::move(content.headline), shot.bookmark.toStdString());
-        content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now - Instant{}, 3)));
+        content.corner = exportedTime(view.now);
         content.marks.fixedLegend = m_passingMarks;
         content.hasDiagramKey = m_film.diagram.has_value();
         const StageLayout layout = stageLayoutIn(m_film, view, m_stageTheme);
@@ -221,7 +177,7 @@ private:
     DiagramMaker m_diagrams;
 };
 
-Result<Done> writeGif(const Film &film, const QString &name, const FilmProgress &goOn)
+Result<Done> writeGif(const Film &film, const QString &name, const ExportProgress &goOn)
 {
     bool isCancelled = false;
     const auto saved = saveOrStream(name, [&](QFileDevice &file) {
@@ -240,13 +196,13 @@ Result<Done> writeGif(const Film &film, const QString &name, const FilmProgress 
         return gif.finish();
     });
     if (isCancelled)
-        return brokenOff();
+        return cancelledExport();
     if (!saved)
-        return cannotWrite(name, whyUnsaved(saved));
+        return unwrittenExport(name, whyUnsaved(saved));
     return Done{};
 }
 
-Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgress &goOn)
+Result<Done> writeFrames(const Film &film, const QString &name, const ExportProgress &goOn)
 {
     QDir folder(name);
     const bool wasThere = folder.exists();
@@ -256,7 +212,7 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
                      "frames are in it.")
                 .arg(QDir::toNativeSeparators(name)));
     if (!folder.mkpath(QStringLiteral(".")))
-        return cannotWrite(name, Text::tr("the folder cannot be created"));
+        return unwrittenExport(name, Text::tr("the folder cannot be created"));
     QStringList written;
     const auto undo = [&] {
         for (const QString &frame : written)
@@ -269,7 +225,7 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
     for (int i = 0; i < all; ++i) {
         if (goOn && !goOn(i, all)) {
             undo();
-            return brokenOff();
+            return cancelledExport();
         }
         written << QStringLiteral("frame-%1.png").arg(i + 1, 5, 10, QLatin1Char('0'));
         const QString path = folder.filePath(written.back());
@@ -277,7 +233,7 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
         const auto saved = saveFile(path, [&](QSaveFile &file) { return frame.save(&file, "png"); });
         if (!saved) {
             undo();
-            return cannotWrite(path, whyUnsaved(saved));
+            return unwrittenExport(path, whyUnsaved(saved));
         }
     }
     return Done{};
@@ -290,17 +246,10 @@ Theme Film::stageTheme() const
     if (!isStage || diagram || timeline.isEmpty())
         return theme;
     const ClusterView last = timeline.at(timeline.lastUpTo(to));
-    const auto commandsWith = [&](const Theme &one) {
+    constexpr qreal kAsInPresentation = 1.5;
+    return enlargedForAudience(theme, kAsInPresentation, [&](const Theme &one) {
         return countShownCommands(stageLayoutIn(*this, last, one).table, last);
-    };
-    const std::ptrdiff_t usual = commandsWith(theme);
-    Theme enlarged = theme;
-    for (const qreal factor : {1.5, 1.35, 1.2}) {
-        enlarged.scale = std::max(theme.scale, factor);
-        if (commandsWith(enlarged) >= usual)
-            return enlarged;
-    }
-    return theme;
+    });
 }
 
 int Film::frames() const
@@ -308,7 +257,7 @@ int Film::frames() const
     if (pace == 0)
         return static_cast<int>(shots().size());
     std::size_t count = framesAtConstantPace(*this);
-    for (const Bookmark &bookmark : bookmarks)
+    for (const ExportedBookmark &bookmark : bookmarks)
         count += framesOfBookmark(*this, bookmark);
     return static_cast<int>(std::min<std::size_t>(count, kMostFrames + 1));
 }
@@ -317,7 +266,7 @@ std::vector<Film::Shot> Film::shots() const
 {
     std::vector<Shot> all = pace > 0 ? shotsAtConstantPace(*this) : shotsInSteps(*this);
     std::size_t next = 0;
-    for (const Bookmark &bookmark : bookmarks) {
+    for (const ExportedBookmark &bookmark : bookmarks) {
         const std::size_t count = framesOfBookmark(*this, bookmark);
         if (count == 0 || std::ssize(all) > kMostFrames)
             continue;
@@ -325,9 +274,7 @@ std::vector<Film::Shot> Film::shots() const
         while (next < all.size() && isClearlyBefore({all[next].moment, all[next].at}, bookmark.point))
             ++next;
         all.insert(all.begin() + static_cast<std::ptrdiff_t>(next), count,
-                   {moment, at,
-                    newsSoFar(newsAt(timeline, moment, at, kFilmTelling), timeline, moment, kFilmTelling),
-                    bookmark.caption.simplified()});
+                   {moment, at, stillNewsAt(timeline, bookmark.point), bookmark.caption.simplified()});
         next += count;
     }
     return all;
@@ -357,7 +304,7 @@ std::optional<Error> Film::whyNot() const
     return std::nullopt;
 }
 
-Result<Done> writeFilm(const Film &film, const QString &name, const FilmProgress &goOn)
+Result<Done> writeFilm(const Film &film, const QString &name, const ExportProgress &goOn)
 {
     if (auto error = film.whyNot())
         return *error;

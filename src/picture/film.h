@@ -5,6 +5,7 @@
 #include "model/branch_point.h"
 #include "model/timeline.h"
 #include "model/violation.h"
+#include "picture/audience.h"
 #include "picture/diagram/diagram.h"
 #include "picture/layout.h"
 #include "picture/theme.h"
@@ -13,7 +14,6 @@
 #include <QSize>
 #include <QString>
 
-#include <functional>
 #include <optional>
 
 namespace flotilla {
@@ -38,13 +38,9 @@ struct Film {
     double pace = 0.02;       ///< virtual time a time; 0: step by step, at the normal pace
     int framesPerSecond = 25; ///< 1 to 50
 
-    struct Bookmark {
-        BranchPoint point;
-        QString caption;
-    };
     /// The bookmarks, in chronological order. If `isStage` is true, the film pauses at each
     /// bookmark long enough for a viewer to read its caption.
-    std::vector<Bookmark> bookmarks;
+    std::vector<ExportedBookmark> bookmarks;
 
     struct Shot {
         std::uint64_t moment = 0;
@@ -56,20 +52,16 @@ struct Film {
     /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
     [[nodiscard]] std::vector<Shot> shots() const;
     [[nodiscard]] int frames() const;
-    /// Returns `theme` with larger text, up to the size of presentation mode. The text grows only
-    /// so far that the logs of the last frame show no fewer commands. A film of the circle alone,
-    /// or of the diagram, keeps its size.
+    /// Returns `theme` with text as large as the logs of the last frame allow; see
+    /// enlargedForAudience(). A film of the circle alone, or of the diagram, keeps its size.
     [[nodiscard]] Theme stageTheme() const;
     /// Why it can't be made; none where it can.
     [[nodiscard]] std::optional<Error> whyNot() const;
 };
 
-/// Asked before each frame, with how many there are and how many are done; false breaks it off.
-using FilmProgress = std::function<bool(int done, int all)>;
-
 /// To a file that ends in .gif or to "-" as a GIF, or as PNG frames into a folder that is new or empty.
 /// What is broken off, as Refused, leaves no file behind.
 [[nodiscard]] Result<Done> writeFilm(const Film &film, const QString &name,
-                                     const FilmProgress &goOn = {});
+                                     const ExportProgress &goOn = {});
 
 } // namespace flotilla

@@ -1,5 +1,6 @@
 #include "picture/lettering.h"
 
+#include "picture/pdf_pages.h"
 #include "picture/text_cuts.h"
 #include "picture/two_lines.h"
 
@@ -222,7 +223,7 @@ void Lettering::draw(QPointF at, const QString &text, Type type, const QColor &c
                                                  : kept.width / 2;
     m_painter.setFont(face.font);
     m_painter.setPen(colour);
-    m_painter.drawStaticText(at - QPointF(back, kept.ascent - face.capitals / 2), kept.text);
+    drawTextLine(m_painter, at - QPointF(back, kept.ascent - face.capitals / 2), kept.text);
 }
 
 qreal Lettering::width(const QString &text, Type type)

@@ -1,10 +1,13 @@
 #include "picture/paragraph.h"
 
+#include "picture/pdf_pages.h"
+
 #include <QFontMetricsF>
 #include <QTextLayout>
 #include <QtMath>
 
 #include <algorithm>
+#include <cmath>
 
 namespace flotilla {
 
@@ -64,7 +67,7 @@ void Paragraph::wrap(const QFont &font)
                                     : text.mid(line.textStart(), line.textLength()));
         laid.setTextFormat(Qt::PlainText);
         laid.setTextOption(option);
-        m_lines << laid;
+        m_lines.append({laid, std::floor(std::max(0.0, line.ascent() - metrics.ascent()))});
         m_longestLineWidth = std::max(m_longestLineWidth, m_isElided ? m_availableSize.width()
                                                                      : line.naturalTextWidth());
     }
@@ -77,8 +80,8 @@ void Paragraph::draw(QPainter &painter, QPointF topLeft, const QColor &colour) c
     painter.setPen(colour);
     const qreal pitch = m_fittedFont.pixelSize() * kParagraphLineHeight;
     topLeft.ry() += (pitch - QFontMetricsF(m_fittedFont).height()) / 2;
-    for (const QStaticText &line : m_lines) {
-        painter.drawStaticText(topLeft, line);
+    for (const Line &line : m_lines) {
+        drawTextLine(painter, topLeft - QPointF(0, line.extraAscent), line.text);
         topLeft.ry() += pitch;
     }
 }

@@ -32,7 +32,13 @@ private:
     QFont m_requestedFont;
     QSizeF m_availableSize;
     QFont m_fittedFont;
-    QList<QStaticText> m_lines;
+    struct Line {
+        QStaticText text;
+        /// The height by which letters of another font, such as Chinese ones, would push the
+        /// baseline down.
+        qreal extraAscent = 0;
+    };
+    QList<Line> m_lines;
     qreal m_longestLineWidth = 0;
     bool m_isElided = false;
 };

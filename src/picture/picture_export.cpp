@@ -2,6 +2,7 @@
 
 #include "formats/files/held_files.h"
 #include "picture/cluster_painter.h"
+#include "picture/pdf_pages.h"
 #include "picture/stage/stage_painter.h"
 
 #include <QBuffer>
@@ -10,14 +11,9 @@
 #include <QFileInfo>
 #include <QImageWriter>
 #include <QMimeData>
-#include <QPageSize>
 #include <QPainter>
-#include <QPdfWriter>
 #include <QRegularExpression>
 #include <QSvgGenerator>
-#include <QUuid>
-
-#include <utility>
 
 namespace flotilla {
 
@@ -36,47 +32,13 @@ QByteArray pngOf(const Picture &picture, qreal scale)
     return bytes;
 }
 
-/// When it was made, and the id that Qt 6.8 draws by chance, are not the picture's to say: the same
-/// picture has the same bytes. They are written over, since the Qt that runs may be newer than the
-/// one that this was built with.
-void makeRepeatable(QByteArray &pdf, const QByteArray &id)
-{
-    const QByteArray day = "20000101000000";
-    const QByteArray date = "2000-01-01T00:00:00";
-    const std::pair<QByteArray, QByteArray> values[] = {
-        {"/CreationDate (D:", day},
-        {"/ModDate (D:", day},
-        {"xmp:CreateDate=\"", date},
-        {"xmp:ModifyDate=\"", date},
-        {"xmp:MetadataDate=\"", date},
-        {"xmpMM:DocumentID=\"uuid:", id},
-        {"/ID [ <", id.toHex() + "> <" + id.toHex()},
-    };
-    for (const auto &[name, value] : values)
-        if (const qsizetype at = pdf.indexOf(name); at >= 0)
-            pdf.replace(at + name.size(), value.size(), value);
-}
-
 /// One page of the picture's own size, so that nothing is cut and nothing is empty.
 QByteArray pdfOf(const Picture &picture)
 {
-    constexpr int kDotsPerInch = 96;
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    QPdfWriter writer(&buffer);
-    writer.setTitle(QStringLiteral("Flotilla"));
-    writer.setCreator(QStringLiteral("Flotilla " FLOTILLA_VERSION));
-    writer.setResolution(kDotsPerInch);
-    writer.setPageMargins({});
-    writer.setPageSize(
-        QPageSize(QSizeF(picture.size) / kDotsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch));
-    QPainter painter(&writer);
-    paintPicture(painter, picture);
-    painter.end();
-    const QUuid id = QUuid::createUuidV5(QUuid(), svgOf(picture));
-    makeRepeatable(bytes, id.toByteArray(QUuid::WithoutBraces));
-    return bytes;
+    return *pdfOfPages({}, picture.size, 1, [&](QPainter &painter, int) {
+        paintPicture(painter, picture);
+        return true;
+    });
 }
 
 } // namespace

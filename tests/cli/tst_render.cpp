@@ -44,6 +44,17 @@ private:
         return in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray();
     }
 
+    /// Renders a scenario as slides.
+    [[nodiscard]] Outcome slidesOf(const QByteArray &scenario, const QStringList &more = {}) const
+    {
+        QFile file(path(QStringLiteral("talk.flotilla")));
+        if (!file.open(QIODevice::WriteOnly) || file.write(scenario) < 0 || !file.flush())
+            return {};
+        return render(file.fileName(), QStringList{QStringLiteral("--out"), talk()} + more);
+    }
+    [[nodiscard]] QString talk() const { return path(QStringLiteral("talk.pdf")); }
+    [[nodiscard]] qsizetype pages() const { return contents(talk()).count("/Type /Page\n"); }
+
     QTemporaryDir m_folder;
 
 private Q_SLOTS:
@@ -54,6 +65,7 @@ private Q_SLOTS:
         for (const char *kind : {"svg", "png", "pdf"})
             QTest::newRow(kind) << QStringLiteral("--at 230ms --size 480x320")
                                 << QString::fromLatin1(kind);
+        QTest::newRow("slides") << QStringLiteral("--to 300ms") << QStringLiteral("pdf");
         QTest::newRow("gif") << QStringLiteral("--from 230ms --to 240ms --size 480x320")
                              << QStringLiteral("gif");
     }
@@ -99,6 +111,56 @@ private Q_SLOTS:
                 differs += told.pixel(x, y) != was.pixel(x, y);
         // Only the timers, around the servers, are not in the trace.
         QVERIFY2(differs < was.width() * was.height() / 100, qPrintable(QString::number(differs)));
+    }
+
+    void slidesHaveAPageForEachStepAndBookmark()
+    {
+        const QByteArray run = "cluster 3\nclient C1\nrun 500ms\nsubmit C1 \"Book seat 14A\"\nrun 100ms\n";
+        QCOMPARE(slidesOf(run).code, 0);
+        const qsizetype steps = pages();
+        QVERIFY(steps >= 8 && contents(talk()).size() < steps * 25'000);
+        QVERIFY(contents(talk()).contains("/MediaBox [0 0 960"));
+        QCOMPARE(slidesOf(run + "bookmark \"Booked\"\n").code, 0);
+        QCOMPARE(pages(), steps + 1);
+        QCOMPARE(slidesOf(run + "bookmark \"Booked\"\nsay \"A page of a lesson.\"\n").code, 0);
+        QVERIFY(pages() <= steps);
+
+        QCOMPARE(slidesOf(run, {QStringLiteral("--to"), QStringLiteral("499ms")}).code, 0);
+        const qsizetype early = pages();
+        QCOMPARE(slidesOf(run, {QStringLiteral("--from"), QStringLiteral("500ms")}).code, 0);
+        QVERIFY(early > 0 && pages() > 0);
+        QCOMPARE(early + pages(), steps);
+    }
+
+    /// The window keeps a run's bookmarks outside its journal.
+    void slidesOfAFolderHaveItsBookmarks()
+    {
+        const QString folder = path(QStringLiteral("stored"));
+        const QDir released(QStringLiteral(FLOTILLA_SOURCE_DIR "/tests/released/f91b6c95/passes-over"));
+        QVERIFY(QDir().mkpath(folder));
+        for (const QString &name : released.entryList(QDir::Files))
+            QVERIFY(QFile::copy(released.filePath(name), folder + u'/' + name));
+        QCOMPARE(render(folder + QStringLiteral("/run.flotilla"), {QStringLiteral("--out"), talk()}).code, 0);
+        const qsizetype steps = pages();
+        QCOMPARE(render(folder, {QStringLiteral("--out"), talk()}).code, 0);
+        QCOMPARE(pages(), steps + 3);
+    }
+
+    void impossibleSlidesAreRefusedWithTheWayOut()
+    {
+        QFile::remove(talk());
+        const QByteArray idle = "cluster 3\nrun 900ms\n";
+        const QByteArray busy = idle + QByteArray("isolate S3\nrun 20ms\nheal\nrun 20ms\n").repeated(300);
+        const std::pair<Outcome, QStringView> refusals[] = {
+            {slidesOf(busy), u"more than 500 slides; choose a shorter time range with --from"},
+            {slidesOf(idle, {QStringLiteral("--from"), QStringLiteral("800ms")}), u"no step"},
+            {slidesOf(idle, {QStringLiteral("--view"), QStringLiteral("messages")}), u"leave out --view"},
+            {slidesOf(idle, {QStringLiteral("--size"), QStringLiteral("800x600")}), u"leave out --size"}};
+        for (const auto &[outcome, advice] : refusals) {
+            QCOMPARE(outcome.code, 2);
+            QVERIFY2(outcome.err.contains(advice), qPrintable(outcome.err));
+        }
+        QVERIFY(!QFile::exists(talk()));
     }
 
     void framesStandInAFolder()

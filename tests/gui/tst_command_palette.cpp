@@ -82,6 +82,18 @@ private Q_SLOTS:
         QVERIFY(found(QStringLiteral("walkthrough")).startsWith(QStringLiteral("Walkthrough")));
     }
 
+    void findsTheWaysToShareARun()
+    {
+        for (const char *typed : {"share", "send to a colleague", "PowerPoint", "how do I share my run"}) {
+            QVERIFY2(found(QLatin1StringView(typed)).startsWith(u"Export slides"), typed);
+            for (const QStringView next : {u"Copy link", u"Export animation", u"Export picture"}) {
+                QTest::keyClick(line(), Qt::Key_Down);
+                QVERIFY2(current().startsWith(next), typed);
+            }
+        }
+        QVERIFY(found(QStringLiteral("do the servers share a log")).contains(u", Answer, "));
+    }
+
     void findsOptionsRulesAndLessons()
     {
         QVERIFY(found(QStringLiteral("one vote per")).contains(u"Break a rule"));

@@ -18,6 +18,7 @@ namespace {
 constexpr const char *kCommandNames =
     "NewCluster NewEtcd WatchEtcd OpenFile OpenLink PreviousRun SaveRun CopyLink ExportPicture "
     "CopyPicture ExportFilm Print Preferences Quit SubmitCommand SubmitSomething CrashLeader "
+    "ExportSlides "
     "RestartLeader CrashRandom CutAllPower BringAllBack Partition HealAll AlignTimers "
     "SpreadTimers FindRun MendRules Autopilot TakeClients DivergedLogs AddServer RemoveServer "
     "UndoAct RedoAct ToggleServer RebuildServer PauseServer TimeOutServer TransferLeadership "

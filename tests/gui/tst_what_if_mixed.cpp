@@ -44,6 +44,7 @@ private Q_SLOTS:
             makeMove();
             checkBookmarks();
         }
+        exportSlides();
         saveAndReopen();
     }
 
@@ -251,6 +252,18 @@ private:
             QVERIFY(number >= 0 && m_user->shown().bookmarks[number].isAt(marked.point));
         }
         QCOMPARE(m_user->captions().size(), fitting.size());
+    }
+
+    void exportSlides()
+    {
+        const Snapshot before = m_user->live();
+        const QSet<QString> committed = messagesOnDisk();
+        m_user->save(QStringLiteral("talk.pdf"), CommandId::ExportSlides);
+        QVERIFY(m_user->contentOf(QStringLiteral("talk.pdf")).count("/Type /Page\n")
+                > m_user->captions().size());
+        QCOMPARE(m_user->live().branches->current, before.branches->current);
+        QCOMPARE(m_user->live().runHash, before.runHash);
+        QCOMPARE(messagesOnDisk(), committed);
     }
 
     void continueFolder()

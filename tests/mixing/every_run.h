@@ -15,8 +15,9 @@ namespace flotilla::mixing {
 /// A run that has been played to its end.
 struct PlayedRun {
     const Engine &engine;
-    bool isSafe;   ///< no rule is off, and no message is made up
-    bool isLesson; ///< its states include those of all pages
+    bool isSafe;           ///< no rule is off, and no message is made up
+    bool isLesson;         ///< its states include those of all pages
+    const RunSetup &setup; ///< without the servers and clients that were added later
 };
 
 /// Plays random runs that mix all features, and all lessons of the built-in servers.
@@ -38,7 +39,7 @@ inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const P
         writer.start(sink);
         generator.writeMoves(writer, kMoves);
         generator.writeEnd(writer);
-        const QString lie = look({writer.engine(), generator.isSafe(), false});
+        const QString lie = look({writer.engine(), generator.isSafe(), false, writer.begun()});
         if (!lie.isEmpty())
             lies << QStringLiteral("seed %1%2: %3")
                         .arg(QString::number(seed),
@@ -61,7 +62,7 @@ inline void forEveryRun(std::uint64_t seeds, const std::function<QString(const P
         QVERIFY(engine.start().ok());
         const ScriptResult played = playScript(*script, engine);
         QVERIFY2(played.done.ok(), played.done.ok() ? "" : played.done.error().message.c_str());
-        const QString lie = look({engine, engine.violations().empty(), true});
+        const QString lie = look({engine, engine.violations().empty(), true, script->setup});
         if (!lie.isEmpty())
             lies << lesson.fileName() + QStringLiteral(": ") + lie;
     }

@@ -39,7 +39,7 @@ bool fails(const Figure &figure)
 
 struct Part {
     QLatin1StringView name;
-    Result<Done> (*measure)(Figures &figures);
+    Result<Done> (*measure)(Figures &figures) = nullptr;
     bool isUsual = true; ///< else it is measured only if it is named
 };
 /// In the order in which they are measured.
@@ -52,6 +52,7 @@ constexpr Part kParts[] = {{QLatin1StringView("pure"), bench::measurePure},
                            {QLatin1StringView("servers"), bench::measureReal},
                            {QLatin1StringView("guard"), bench::measureGuard},
                            {QLatin1StringView("paint"), bench::measurePaint},
+                           {QLatin1StringView("slides"), bench::measureSlides},
                            {QLatin1StringView("window"), bench::measureWindow},
                            {QLatin1StringView("faults"), bench::measureFaults, false},
                            {QLatin1StringView("etcd"), bench::measureEtcd, false}};

@@ -69,6 +69,8 @@ Result<Done> measureReal(Figures &figures);
 Result<Done> measureGuard(Figures &figures);
 /// A frame of the canvas.
 Result<Done> measurePaint(Figures &figures);
+/// Measures the time per page of a short and a long deck, and the size of the short one.
+Result<Done> measureSlides(Figures &figures);
 /// The program with the window.
 Result<Done> measureWindow(Figures &figures);
 /// The window's frames after a fault has lasted for long.

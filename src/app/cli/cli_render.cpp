@@ -4,12 +4,15 @@
 #include "app/terminal.h"
 #include "formats/files/held_files.h"
 #include "formats/scenario/parser.h"
+#include "model/time_text.h"
 #include "picture/diagram/mermaid.h"
 #include "picture/film.h"
 #include "picture/picture_export.h"
+#include "picture/slides/slide_painter.h"
 #include "servers/data_folder/run_directory.h"
 #include "session/backend/run_source.h"
 #include "session/backend/trace_file.h"
+#include "session/branch_course.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"
 
@@ -17,6 +20,7 @@
 #include <QRegularExpression>
 
 #include <cmath>
+#include <utility>
 
 namespace flotilla {
 
@@ -27,15 +31,17 @@ struct RenderChoices {
         "at", "Draw the cluster at this time: 183250us, 50ms, 1.5s, 50 (milliseconds), or end.",
         "T");
     QCommandLineOption from =
-        cliOption("from", "Draw an animation that starts at this time (default: 0).", "T");
-    QCommandLineOption to =
-        cliOption("to", "End of the animation (default: the end of the run).", "T");
-    QCommandLineOption out = cliOption("out",
-                                       "Output file. With --at: .svg, .png or .pdf. With --from "
-                                       "or --to: .gif, or a new folder for PNG frames. - is "
-                                       "standard output, as SVG or GIF. .mmd writes the messages "
-                                       "from --from to --to as a Mermaid sequence diagram.",
-                                       "OUT");
+        cliOption("from", "Start of the animation or of the slides (default: 0).", "T");
+    QCommandLineOption to = cliOption(
+        "to", "End of the animation or of the slides (default: the end of the run).", "T");
+    QCommandLineOption out =
+        cliOption("out",
+                  "Output file. With --at: .svg, .png or .pdf. Without --at, "
+                  ".pdf writes slides: a page for each step and bookmark. "
+                  "With --from or --to: .gif, or a new folder for PNG frames. "
+                  "- is standard output, as SVG or GIF. .mmd writes the "
+                  "messages from --from to --to as a Mermaid sequence diagram.",
+                  "OUT");
     QCommandLineOption size =
         cliOption("size", "Size in pixels (default: 960x640).", "WIDTHxHEIGHT", "960x640");
     QCommandLineOption scale = cliOption(
@@ -71,7 +77,7 @@ CliVerb renderVerb(const RenderChoices &choices)
     CliVerb render(
         QStringLiteral("render"), choices.all(),
         QStringLiteral(
-            "Draws a cluster at one time, or a time range as an animation.\n"
+            "Draws a cluster at one time, or a time range as slides or as an animation.\n"
             "Exit code: 0 success, 1 an expectation of the scenario failed, 2 wrong usage or an "
             "error in the file,\n"
             "3 a safety property was violated, 4 the output cannot be written."));
@@ -87,12 +93,18 @@ Error usage(const QString &text)
 
 struct RenderOptions {
     QString file;
+    QString folder; ///< The folder of a stored run, whose journal is `file`; otherwise empty.
     QString out;
     std::optional<Instant> at; ///< never: the end of the run
     std::optional<Instant> from;
     std::optional<Instant> to;
     std::optional<std::uint64_t> seed;
     Film film; ///< its look
+
+    [[nodiscard]] bool asksForSlides() const
+    {
+        return !at && out.endsWith(u".pdf", Qt::CaseInsensitive);
+    }
 };
 
 bool isMermaidFile(const QString &name)
@@ -190,9 +202,9 @@ std::optional<Error> readInstants(const CliVerb &render, const RenderChoices &ch
             QStringLiteral("use either --at for a picture, or --from and --to for an animation"));
     if (options.at && isMermaidFile(options.out))
         return usage(QStringLiteral("a Mermaid diagram shows a time range; use --from and --to"));
-    if (!options.at && !moving && !isMermaidFile(options.out))
-        return usage(QStringLiteral(
-            "no time given; add --at T for a picture, or --from A --to B for an animation"));
+    if (!options.at && !moving && !isMermaidFile(options.out) && !options.asksForSlides())
+        return usage(QStringLiteral("no time given; add --at T for a picture, or --from A --to B "
+                                    "for an animation, or write slides to a .pdf file"));
     return std::nullopt;
 }
 
@@ -204,7 +216,7 @@ Result<RenderOptions> readOptions(const CliVerb &render, const RenderChoices &ch
     options.file = render.files().constFirst();
     if (const QString record = RunDirectory(options.file).journalFile();
         QFileInfo(options.file).isDir() && QFileInfo::exists(record))
-        options.file = record;
+        options.folder = std::exchange(options.file, record);
     options.out = render.value(choices.out);
     if (options.out.isEmpty())
         return usage(QStringLiteral("no output given; add --out FILE"));
@@ -214,6 +226,11 @@ Result<RenderOptions> readOptions(const CliVerb &render, const RenderChoices &ch
         return *error;
     if (auto error = readLook(render, choices, options.film))
         return *error;
+    const bool hasOtherView = render.isSet(choices.view) && render.value(choices.view) != u"stage";
+    if (options.asksForSlides() && (hasOtherView || render.isSet(choices.size)))
+        return usage(QStringLiteral("slides always show the stage in 16:9; leave out --%1, or add "
+                                    "--at T for one picture")
+                         .arg(QLatin1StringView(hasOtherView ? "view" : "size")));
     if (render.isSet(choices.seed)) {
         const auto seed = render.seedIn(choices.seed);
         if (!seed)
@@ -228,8 +245,26 @@ struct Source {
     Timeline timeline;
     int code = 0;
     std::vector<Violation> violations;
-    std::vector<Film::Bookmark> bookmarks = {};
+    std::vector<ExportedBookmark> bookmarks = {};
+    QString title = {};
 };
+
+/// Adds the title and the bookmarks that the window has stored in `folder`, outside the journal.
+/// `engine` has played that journal.
+void addNotesOfFolder(const RunDirectory &folder, const Engine &engine, Source &source)
+{
+    if (const auto past = folder.describe(); past && past->hasOwnTitle.value_or(false))
+        source.title = past->title;
+    Branches branches = folder.readBranches().facts;
+    if (branches.find(branches.current) == nullptr)
+        branches = {1, {BranchFacts{}}};
+    const BranchCourse course{branches.current, source.timeline,
+                              std::make_shared<const Recording>(engine.recording()),
+                              engine.place()};
+    for (const ShownBookmark &one : bookmarksIn(course, branches, folder.bookmarks()))
+        if (one.place)
+            source.bookmarks.push_back({one.place->point(), one.mark.caption});
+}
 
 Result<Source> playScenario(const RenderOptions &options)
 {
@@ -248,15 +283,22 @@ Result<Source> playScenario(const RenderOptions &options)
     engine.keepTimeline();
     if (const auto started = engine.start(); !started)
         return started.error();
-    std::vector<Film::Bookmark> bookmarks;
+    std::vector<ExportedBookmark> bookmarks;
+    const QString title = script->title();
+    const bool skipsFlags = options.asksForSlides() && script->hasOnlyFlags();
     const auto [ending, played] =
         playScript(*std::move(script), engine, [&](const Statement &line) {
-            if (const auto *bookmark = line.as<line::Bookmark>())
+            if (const auto *bookmark = line.as<line::Bookmark>();
+                bookmark && (bookmark->isHere || !skipsFlags))
                 bookmarks.push_back({{engine.timeline().end() - 1, engine.now()}, bookmark->text});
         });
     if (!played)
         say(stderr, played.error().message);
-    return Source{engine.timeline(), exitCode(ending), engine.violations(), std::move(bookmarks)};
+    Source source{engine.timeline(), exitCode(ending), engine.violations(), std::move(bookmarks),
+                  title};
+    if (!options.folder.isEmpty())
+        addNotesOfFolder(RunDirectory(options.folder), engine, source);
+    return source;
 }
 
 Result<Source> readTrace(const RenderOptions &options)
@@ -296,7 +338,35 @@ Result<Done> writeMermaid(const Timeline &timeline, Instant from, Instant to, co
     return Done{};
 }
 
-Result<Done> draw(const RenderOptions &options, Timeline timeline)
+/// Writes the run and the time range of `film` as slides.
+Result<Done> writeDeck(const Film &film, const QString &title, const QString &file)
+{
+    if (film.to < film.from)
+        return usage(QStringLiteral("--to is before --from; swap the two times"));
+    const Deck deck{{{film.timeline, film.violations, film.bookmarks}},
+                    title,
+                    film.theme,
+                    {},
+                    film.from,
+                    film.to};
+    const std::vector<Slide> slides = slidesOf(deck);
+    if (slides.empty())
+        return usage(QStringLiteral("there is no step and no bookmark in this time range; choose a "
+                                    "longer one, or add --at T for one picture"));
+    if (slides.size() > Deck::kMostPages)
+        return usage(
+            QStringLiteral("that is more than %1 slides; choose a shorter time range with "
+                           "--from and --to. Slide %1 is at %2s")
+                .arg(Deck::kMostPages)
+                .arg(QString::fromStdString(inSeconds(slides[Deck::kMostPages - 1].point.at))));
+    catchInterruption();
+    return writeSlides(deck, slides, file, [](int done, int all) {
+        showProgress("slides", static_cast<std::size_t>(done), static_cast<std::size_t>(all));
+        return interruption() == 0;
+    });
+}
+
+Result<Done> draw(const RenderOptions &options, Timeline timeline, const QString &title)
 {
     const Instant end = timeline.frontier();
     if (options.at) {
@@ -327,11 +397,13 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline)
     film.timeline = std::move(timeline);
     if (isMermaidFile(options.out))
         return writeMermaid(film.timeline, film.from, film.to, options.out);
+    if (options.asksForSlides())
+        return writeDeck(film, title, options.out);
     const QString kind = QFileInfo(options.out).suffix().toLower();
     if (kind != u"gif" && !kind.isEmpty())
-        return usage(
-            QStringLiteral("an animation needs a .gif file or a folder for PNG frames, not \"%1\"")
-                .arg(options.out));
+        return usage(QStringLiteral("an animation needs a .gif file or a folder for PNG frames, "
+                                    "and slides a .pdf file, not \"%1\"")
+                         .arg(options.out));
     catchInterruption();
     return writeFilm(film, options.out, [](int, int) { return interruption() == 0; });
 }
@@ -344,6 +416,7 @@ int runRender(const QStringList &arguments)
     CliVerb render = renderVerb(choices);
     if (const auto code = render.start(
             arguments, "render FILE --at T --out X.svg|.png|.pdf\n"
+                       "       flotilla-cli render FILE [--from A] [--to B] --out X.pdf\n"
                        "       flotilla-cli render FILE --from A --to B --out X.gif|.mmd"))
         return *code;
     auto options = readOptions(render, choices);
@@ -354,7 +427,7 @@ int runRender(const QStringList &arguments)
         return fail(source.error());
     options->film.violations = std::move(source->violations);
     options->film.bookmarks = std::move(source->bookmarks);
-    if (const auto drawn = draw(*options, std::move(source->timeline)); !drawn)
+    if (const auto drawn = draw(*options, std::move(source->timeline), source->title); !drawn)
         return fail(drawn.error());
     return source->code;
 }

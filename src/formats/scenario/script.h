@@ -6,6 +6,7 @@
 
 #include <QString>
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <optional>
@@ -113,7 +114,8 @@ struct Condition {
                  condition::Quiet, condition::ServerIs, condition::Leaders, condition::InSync,
                  condition::Safe, condition::InFlight, condition::Applied, condition::LedgerHas,
                  condition::ClientIs, condition::Messages, condition::Violated, condition::RuleIs,
-                 condition::OfLeader, condition::Followed, condition::NewLeader, condition::ClientGot>
+                 condition::OfLeader, condition::Followed, condition::NewLeader,
+                 condition::ClientGot>
         what;
 };
 
@@ -174,7 +176,7 @@ struct Bookmark {
         false; ///< it belongs to the place at which the run reaches it, and not only to its time
 };
 struct Speed {
-    double speed = 0; ///< virtual time a wall-clock time; infinity: as fast as it can
+    double speed = 0;     ///< virtual time a wall-clock time; infinity: as fast as it can
     QString caption = {}; ///< of what passes that fast in a lesson
 };
 struct Try {
@@ -253,12 +255,27 @@ struct Script {
     /// The option changes that the script's set-up lines make explicitly, in the order of the
     /// lines. They are already applied to `setup`.
     std::vector<act::Set> namedOptions = {};
-    line::UseEngine engine = {}; ///< without a name if the file has no such line
+    line::UseEngine engine = {};   ///< without a name if the file has no such line
     bool hasRecordHeading = false; ///< above its `cluster` line
     bool isOfExplore = false;      ///< it has kFoundByExplore above its `cluster` line
     /// True if the file has comments other than those that Flotilla writes into a saved run.
     bool hasOwnComments = false;
-    bool marksMoves = false;       ///< it is a result of `shortest`, with a bookmark for each move
+    bool marksMoves = false; ///< it is a result of `shortest`, with a bookmark for each move
+
+    /// Returns the text of the last non-empty `title` line, or "" if there is no such line.
+    [[nodiscard]] QString title() const
+    {
+        QString text;
+        for (const Statement &statement : statements)
+            if (const auto *one = statement.as<line::Title>(); one && !one->text.isEmpty())
+                text = one->text;
+        return text;
+    }
+    /// True if the bookmarks without `# here` are only flags on the timeline, as in a lesson.
+    [[nodiscard]] bool hasOnlyFlags() const
+    {
+        return marksMoves || std::ranges::any_of(statements, &Statement::is<line::Say, line::Try>);
+    }
 };
 
 } // namespace flotilla

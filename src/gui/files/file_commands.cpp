@@ -147,7 +147,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
 {
     for (const CommandId command :
          {CommandId::SaveRun, CommandId::ExportPicture, CommandId::CopyPicture, CommandId::CopyMermaid,
-          CommandId::ExportFilm})
+          CommandId::ExportFilm, CommandId::ExportSlides})
         (*m_commands)[command]->setEnabled(snapshot.view != nullptr);
     if (!m_commands->isDiverted(CommandId::PreviousRun)) {
         (*m_commands)[CommandId::PreviousRun]->setEnabled(m_opener->canGoBack());
@@ -505,32 +505,37 @@ void FileCommands::exportStory(Instant from, Instant to)
 
 void FileCommands::chooseFilm(const Film &film, bool isGif)
 {
-    const auto save = [this, film](const QString &name) { saveFilm(film, name); };
+    const ExportWriter write = [film](const QString &name, const ExportProgress &goOn) {
+        return writeFilm(film, name, goOn);
+    };
     if (isGif)
-        m_chooser->chooseToSave({tr("Export animation"),
-                                 {tr("GIF animation (*.gif)")},
-                                 0,
-                                 folder(),
-                                 proposed(QStringLiteral("gif"))},
-                                [save](const QString &file, int) { save(file); });
+        exportFile(tr("Export animation"), tr("GIF animation (*.gif)"), QStringLiteral("gif"), write);
     else
-        m_chooser->chooseFolder(tr("Choose an empty folder for the frames"), folder(), save);
+        m_chooser->chooseFolder(tr("Choose an empty folder for the frames"), folder(),
+                                [this, write](const QString &name) { writeExport(name, write); });
 }
 
-void FileCommands::saveFilm(const Film &film, const QString &name)
+void FileCommands::exportFile(const QString &title, const QString &filter, const QString &suffix,
+                              const ExportWriter &write, const QString &lacks)
+{
+    m_chooser->chooseToSave(
+        {title, {filter}, 0, folder(), proposed(suffix)},
+        [this, write, lacks](const QString &name, int) { writeExport(name, write, lacks); });
+}
+
+void FileCommands::writeExport(const QString &name, const ExportWriter &write, const QString &lacks)
 {
     if (const auto checked = FileChooser::checkIsNoDatabase(name); !checked)
         return tellFailure(checked.error());
     runErrand(
         m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
-        [film, name](const ErrandGoesOn &goOn) {
-            return writeFilm(film, name,
-                             [&goOn](int done, int all) { return goOn(double(done) / all); });
+        [write, name](const ErrandGoesOn &goOn) {
+            return write(name, [&goOn](int done, int all) { return goOn(double(done) / all); });
         },
-        [this, name](const Result<Done> &done) {
+        [this, name, lacks](const Result<Done> &done) {
             if (!done)
                 return tellFailure(done.error());
-            tellSaved(name);
+            tellSaved(name, lacks);
         });
 }
 

@@ -49,6 +49,12 @@ public:
     void open(const QString &file);
     /// Asks where to, and writes this time range as an animation of a few seconds.
     void exportStory(Instant from, Instant to);
+    /// Writes the file `name`. It is called on another thread.
+    using ExportWriter = std::function<Result<Done>(const QString &name, const ExportProgress &)>;
+    /// Asks for the name of a file, and lets `write` write it in the background. `title` and `filter`
+    /// are for the dialog. The notice about the saved file ends with `lacks`.
+    void exportFile(const QString &title, const QString &filter, const QString &suffix,
+                    const ExportWriter &write, const QString &lacks = {});
     /// Copies a diagram as a block of Markdown, or tells why there is none.
     void copyMermaid(const Result<QString> &diagram);
     /// Opens a new run with so many servers more.
@@ -76,7 +82,7 @@ private:
     void save(const QString &file, const QString &scenario);
     void showFilmDialog();
     void chooseFilm(const Film &film, bool isGif);
-    void saveFilm(const Film &film, const QString &name);
+    void writeExport(const QString &name, const ExportWriter &write, const QString &lacks = {});
     /// All of what is there, as the canvas shows it.
     [[nodiscard]] Film wholeFilm() const;
     void savePicture(const QString &file, qreal scale);

@@ -56,16 +56,6 @@ bool looksLikeSubstitute(const QString &title)
                && title.endsWith(dated.section(QStringLiteral("%1"), 1)));
 }
 
-/// Returns the text of the last non-empty `title` line, or "" if there is no such line.
-QString lastTitleLineText(const Script &script)
-{
-    QString text;
-    for (const Statement &statement : script.statements)
-        if (const auto *title = statement.as<line::Title>(); title && !title->text.isEmpty())
-            text = title->text;
-    return text;
-}
-
 /// Makes the source of `run` a PrePlayedScenario, so that the session plays the whole scenario
 /// before showing it.
 LoadedRun asSavedRun(LoadedRun run)
@@ -85,7 +75,7 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
         run.puzzle = *std::move(puzzle);
         return run;
     }
-    const QString ownTitle = lastTitleLineText(script);
+    const QString ownTitle = script.title();
     run.hasOwnTitle = !ownTitle.isEmpty();
     run.title = run.hasOwnTitle ? lessonTitle(ownTitle) : title;
     if (script.hasPresets)

@@ -54,6 +54,8 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
      SAYS("Copy the picture of the cluster to the clipboard")},
     {COMMAND(CopyMermaid), Menu::File, 3, "", false, SAYS("Copy as Merm&aid"),
      SAYS("Copy the messages in sight as a Mermaid sequence diagram, for an issue or a README")},
+    {COMMAND(ExportSlides), Menu::File, 3, "", false, SAYS("Export sli&des…"),
+     SAYS("Save the story and its endings as a PDF, with a page for each step and bookmark")},
     {COMMAND(ExportFilm), Menu::File, 3, "Ctrl+Shift+E", false, SAYS("Export ani&mation…"),
      SAYS("Save a time range of the run as a GIF or as PNG frames")},
     {COMMAND(Preferences), Menu::File, 4, "Ctrl+,", false, SAYS("&Preferences…"),
@@ -389,7 +391,7 @@ bool isInMenuBar(CommandId command)
     // clang-format off
     constexpr CommandId kInMenuBar[] = {
         NewCluster, NewEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture, CopyPicture,
-        ExportFilm, Preferences, Quit,
+        ExportSlides, ExportFilm, Preferences, Quit,
         CrashLeader, CutAllPower, BringAllBack, Partition, HealAll, AlignTimers, Autopilot, AddServer,
         RemoveServer, UndoAct, RedoAct,
         PlayPause, NextStep, PreviousStep, Step, RunUntil, Bookmark, KeepMark, BackToMark, Slower, Faster,

@@ -37,6 +37,7 @@ enum class CommandId {
     ExportPicture,
     CopyPicture,
     CopyMermaid,
+    ExportSlides,
     ExportFilm,
     Preferences,
     Quit,
@@ -182,7 +183,7 @@ inline constexpr std::size_t kCommands = static_cast<std::size_t>(CommandId::Abo
 /// An action that the command search finds.
 struct ListedCommand {
     QAction *action;
-    QString menu; ///< its topic: "Time", "File › Recent files"
+    QString menu;          ///< its topic: "Time", "File › Recent files"
     bool isSwitch = false; ///< it leads to an option or a rule
 };
 

@@ -78,4 +78,22 @@ bool isOrderFor(const QAction &command, QString query, const QStringList &server
     });
 }
 
+bool asksToShare(const QString &query, const Vocabulary &vocabulary)
+{
+    const auto termsOf = [&vocabulary](const QString &text) {
+        return vocabulary.searchTermsOf(Vocabulary::wordsOf(text));
+    };
+    //: Each of these words asks for sharing. Keep the English words too.
+    const QStringList decisive =
+        termsOf(Orders::tr("share colleague coworker friend email PowerPoint ppt pptx Keynote"));
+    //: These words may accompany one that asks for sharing. Keep the English words too.
+    const QStringList further = termsOf(Orders::tr(
+        "send show export save run story talk slides presentation link file students class"));
+    const QStringList typed = termsOf(query);
+    return std::ranges::any_of(typed, [&](const QString &term) { return decisive.contains(term); })
+           && std::ranges::all_of(typed, [&](const QString &term) {
+                  return decisive.contains(term) || further.contains(term);
+              });
+}
+
 } // namespace flotilla

@@ -21,4 +21,8 @@ namespace flotilla {
 [[nodiscard]] bool isOrderFor(const QAction &command, QString query, const QStringList &serverNames,
                               const Vocabulary &vocabulary);
 
+/// True if `query` only asks how to pass a run on, as "send to a colleague" does. A question about
+/// Raft, such as "do servers share a log", does not match.
+[[nodiscard]] bool asksToShare(const QString &query, const Vocabulary &vocabulary);
+
 } // namespace flotilla

@@ -1,5 +1,6 @@
 #include "gui/search/window_search.h"
 
+#include "gui/input/command_table.h"
 #include "gui/search/fuzzy.h"
 #include "gui/search/orders.h"
 
@@ -97,7 +98,8 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
 }
 
 /// Lists the results for a non-blank `query` in four groups:
-/// 1. Commands that `query` asks to run, as "crash S2" does; see isOrderFor().
+/// 1. Commands that `query` asks to run, as "crash S2" does; see isOrderFor() and
+///    asksToShare().
 /// 2. Fuzzily matching commands, if each word of `query` is a prefix of a word in their name.
 /// 3. Matches from the full-text index.
 /// 4. The remaining commands that match fuzzily.
@@ -123,6 +125,13 @@ QList<SearchRow> WindowSearch::find(const QString &query, const QStringList &ser
     for (const ListedCommand &command : m_commands)
         if (isOrderFor(*command.action, query, serverNames, m_fullIndex.vocabulary()))
             take({searchRowOfCommand(command).article, command, true, true});
+    if (asksToShare(query, m_fullIndex.vocabulary()))
+        for (const CommandId id : {CommandId::ExportSlides, CommandId::CopyLink,
+                                   CommandId::ExportFilm, CommandId::ExportPicture})
+            for (const ListedCommand &command : m_commands)
+                if (const CommandSpec *spec = commandNamed(command.action->objectName());
+                    spec != nullptr && spec->command == id)
+                    take(searchRowOfCommand(command));
     const bool isOrder = !found.isEmpty();
     const QStringList words = Vocabulary::wordsOf(query);
     for (const SearchRow &result : fitting)

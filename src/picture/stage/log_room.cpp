@@ -163,7 +163,7 @@ private:
         qreal room = m_table.cellsRight - m_table.cellsLeft;
         if (tryAddTermColumns(room) || tryAddFullWidthColumns(room))
             return m_columns;
-        if (m_table.hasLedger && !needsValues(m_view)) {
+        if (m_table.hasLedger && !m_table.alwaysShowsValues && !needsValues(m_view)) {
             room = m_table.rect.right() - m_table.cellsLeft;
             if (tryAddFullWidthColumns(room))
                 return m_columns;

@@ -33,6 +33,8 @@ struct LogTable {
     /// If true, an empty column is usually kept free for the next entry. False in exercises.
     bool expectsNewEntries = true;
     bool hasLedger = true; ///< True if the leader_logs.db row and Values column may be shown.
+    /// If true, the Values column is shown before any command has written a value.
+    bool alwaysShowsValues = false;
     /// 0 for a normal table. Otherwise the cells mainly show their terms, as in exercises and some
     /// lessons, and the table has at least this many columns if they fit.
     std::uint32_t termColumns = 0;

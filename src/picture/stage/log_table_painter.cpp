@@ -56,7 +56,7 @@ public:
           m_columns(columns), m_labels(labels), m_fontSize(table.type),
           m_em(drawing.layout.readingSize),
           m_showsValues(table.hasLedger && columns.leavesRoomForValues()
-                        && hasCommittedWrite(m_view))
+                        && (table.alwaysShowsValues || hasCommittedWrite(m_view)))
     {
     }
 

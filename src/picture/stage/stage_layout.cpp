@@ -174,6 +174,7 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     const bool isEnlarged = theme.scale > 1;
     const bool isNarrow = rect.width() < em * 50;
     layout.titleSize = qRound(em * (isNarrow ? 1.45 : 1.7));
+    layout.keepsTitleSize = options.isSlide;
     layout.readingSize = qRound(em * (isNarrow ? 1.08 : 1.16));
 
     const qreal side = qRound(em * (isNarrow ? 0.9 : 2));
@@ -188,9 +189,9 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
         takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight * (hasTwoLines ? 2 : 1));
     // Choose the height of the detail text, in lines. A very narrow stage, as on a phone, usually
     // gets enough for a long description of a violation: four lines in a smaller font.
-    const qreal lines = room.width() < layout.readingSize * 34                          ? 3.35
-                        : options.isPresented && room.width() > layout.readingSize * 54 ? 1.1
-                                                                                        : 2;
+    const bool hasOneLine =
+        options.isPresented && !options.isSlide && room.width() > layout.readingSize * 54;
+    const qreal lines = room.width() < layout.readingSize * 34 ? 3.35 : hasOneLine ? 1.1 : 2;
     layout.detail =
         takeStrip(room, Qt::TopEdge, layout.readingSize * kLineHeight * (hasTwoLines ? 2 : lines));
     if (options.hasFooter)
@@ -246,6 +247,20 @@ StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const The
     StageLayout layout = layoutForLabelSize(view, rect, theme, options, em);
     while (em > usual && !hasRoomForFontSize(layout, options))
         layout = layoutForLabelSize(view, rect, theme, options, --em);
+    moveParties(layout.circle, options.wishes.moved);
+    return layout;
+}
+
+StageLayout stageLayoutWithin(const StageLayout &fullest, const ClusterView &view,
+                              const Theme &theme, const StageOptions &options)
+{
+    StageLayout layout = fullest;
+    layout.table.servers = view.servers.size();
+    ClusterView withAllClients = view;
+    withAllClients.clients.resize(fullest.circle.clients.size());
+    layout.circle = circleLayoutOf(withAllClients, fullest.circle.rect, fullest.em, theme.scale > 1,
+                                   options.isPresented);
+    layout.circle.clients.resize(view.clients.size());
     moveParties(layout.circle, options.wishes.moved);
     return layout;
 }

@@ -29,6 +29,9 @@ struct StageOptions {
     /// The size of one button of the switch between stage and diagram; invalid if there is no
     /// switch.
     QSize switchButton = {};
+    /// True for a page of slides. The detail text then keeps two lines, and a long title takes one
+    /// of them instead of a smaller font.
+    bool isSlide = false;
 
     bool operator==(const StageOptions &) const = default;
 };
@@ -39,6 +42,7 @@ struct StageLayout {
     QRectF rect;
     qreal em = 0; ///< The font size of labels, in pixels.
     qreal titleSize = 0;
+    bool keepsTitleSize = false; ///< See StageOptions::isSlide.
     qreal readingSize = 0;
     QRectF title;
     QRectF detail;
@@ -60,6 +64,12 @@ struct StageLayout {
 
 [[nodiscard]] StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect,
                                         const Theme &theme, const StageOptions &options = {});
+
+/// Returns the layout of `view` with the font sizes, the split, the rows and the clients' places of
+/// `fullest`. That layout must be for at least as many servers and clients, with the same `theme`
+/// and `options`.
+[[nodiscard]] StageLayout stageLayoutWithin(const StageLayout &fullest, const ClusterView &view,
+                                            const Theme &theme, const StageOptions &options);
 
 /// Returns the geometry of a picture that has only the stage's circle.
 [[nodiscard]] ClusterLayout circleAloneIn(const ClusterView &view, const QRectF &rect,

@@ -22,9 +22,11 @@ qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const 
 {
     constexpr qreal kLine = 1.36;
     const qreal room = title.height() + detail.height() - layout.readingSize * kLine;
-    const qreal size = std::floor(std::min(layout.titleSize * 0.9, room / (2 * kLine)));
+    const qreal wrapped = layout.titleSize * (layout.keepsTitleSize ? 1 : 0.9);
+    const qreal shrunk = std::floor(layout.titleSize * (layout.keepsTitleSize ? 1 : 0.85));
+    const qreal size = std::floor(std::min(wrapped, room / (2 * kLine)));
     if (title.height() > layout.titleSize * 2 || size < layout.titleSize * 0.75
-        || lettering.width(titleText, {std::floor(layout.titleSize * 0.85), true}) <= title.width()
+        || lettering.width(titleText, {shrunk, true}) <= title.width()
         || lettering.width(detailText, {layout.readingSize}) + layout.readingSize > detail.width())
         return layout.titleSize;
     title.setHeight(2 * kLine * size);

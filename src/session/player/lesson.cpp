@@ -41,10 +41,7 @@ std::vector<std::size_t> rightOptionsOf(const line::Ask &ask, const ClusterState
 } // namespace
 
 Lesson::Lesson(const Script &script, std::size_t from)
-    : m_from(std::max<std::size_t>(from, 1)),
-      m_hasOnlyFlags(
-          script.marksMoves
-          || std::ranges::any_of(script.statements, &Statement::is<line::Say, line::Try>))
+    : m_from(std::max<std::size_t>(from, 1)), m_hasOnlyFlags(script.hasOnlyFlags())
 {
     auto state = std::make_shared<LessonState>();
     state->file = script.fileName;

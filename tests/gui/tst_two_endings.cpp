@@ -1,0 +1,164 @@
+#include "gui/story_teller.h"
+#include "gui/time/tape_view.h"
+#include "gui/window/side_panel.h"
+
+#include <QContextMenuEvent>
+#include <QStandardPaths>
+
+using namespace flotilla;
+using test::StoryTeller;
+
+/// A story with several endings: switching between them, presenting them, and sending them.
+class TestTwoEndings : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    /// Prepares three branches. The second and the third part from the first at m_fork, and the
+    /// third is a child of the second. The third is the current one.
+    void init()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_two_endings"));
+        QSettings().clear();
+        m_user = std::make_unique<StoryTeller>();
+        QVERIFY(m_user->isReady());
+        m_user->playFor(Duration::millis(500));
+        StoryTeller::type(QStringLiteral("Book seat 14A for Amira\r"));
+        m_user->playFor(Duration::millis(400));
+        m_user->window().cursor().lookAt(Instant{700'000});
+        m_fork = m_user->point();
+        for (const std::size_t server : {0U, 1U}) {
+            m_user->window().cursor().showPoint(m_fork);
+            m_user->act(act::Crash{Names::serverId(server)});
+            m_user->playFor(Duration::millis(300));
+        }
+        QCOMPARE(branch(), 3);
+    }
+    void cleanup() { m_user.reset(); }
+
+    void aClickOnAForkShowsWhereTheBranchesPart()
+    {
+        StoryTeller::clickOn(&tape(), fork());
+        m_user->rest();
+        QCOMPARE(branch(), 3);
+        QVERIFY(m_user->point() == m_fork);
+    }
+
+    void theMenuOfAForkListsAllBranchesThatPartThere()
+    {
+        QCOMPARE(openMenuOfFork(), (QStringList{QStringLiteral("Switch to “original run”"),
+                                                QStringLiteral("Switch to “crash S1”")}));
+        QVERIFY(m_user->choose(QStringLiteral("Switch to “original run”")));
+        m_user->rest();
+        QCOMPARE(branch(), 1);
+        QVERIFY(!m_user->shown().past);
+        QCOMPARE(openMenuOfFork(), (QStringList{QStringLiteral("Switch to “crash S1”"),
+                                                QStringLiteral("Switch to “crash S2”")}));
+        QApplication::activePopupWidget()->close();
+    }
+
+    void aPresentationSwitchesToWhereTheBranchesPart()
+    {
+        m_user->command(CommandId::Present);
+        for (const int id : {1, 2}) {
+            m_user->window().side().choose(CommandId::ShowBranches);
+            QVERIFY(m_user->window().side().chosenPanel() == CommandId::ShowBranches);
+            Q_EMIT m_user->link().goToBranchRequested(id);
+            m_user->rest();
+            QVERIFY(!m_user->window().side().chosenPanel());
+            QCOMPARE(branch(), id);
+            QVERIFY(m_user->point() == m_fork);
+        }
+        m_user->step();
+        QVERIFY2(m_user->headline().contains(u"S1") && m_user->headline().contains(u"crash"),
+                 qPrintable(m_user->headline()));
+    }
+
+    void slidesHaveTheToldBranchesAndLeaveTheRunAlone()
+    {
+        const int withAll = exportedPages(QStringLiteral("all.pdf"));
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        m_user->rest();
+        m_user->window().cursor().lookAt(Instant{100'000});
+        const Snapshot before = m_user->live();
+        const int steps = static_cast<int>(before.timeline.story().stepCount());
+        QCOMPARE(exportedPages(QStringLiteral("first.pdf")), steps);
+        QVERIFY(m_user->notice("messageBar").contains(u"“crash S1”, “crash S2”"));
+        QVERIFY(withAll >= steps + 4);
+
+        Q_EMIT m_user->link().nameBranchRequested(3, QStringLiteral("The other seat"));
+        QTRY_VERIFY(!m_user->shown().branches->find(3)->name.isEmpty());
+        const int withNamed = exportedPages(QStringLiteral("named.pdf"));
+        QVERIFY(steps + 2 <= withNamed && withNamed <= withAll - 2);
+        QCOMPARE(branch(), 1);
+        QCOMPARE(m_user->live().runHash, before.runHash);
+        QCOMPARE(m_user->live().ledgerRows, before.ledgerRows);
+        QCOMPARE(m_user->point().at, Instant{100'000});
+    }
+
+    void aLongRunOffersTheVisibleRange()
+    {
+        QByteArray scenario = "cluster 3\nrun 500ms\n";
+        for (int i = 0; i < 300; ++i)
+            scenario += "isolate S3\nrun 20ms\nheal\nrun 20ms\n";
+        QVERIFY(m_user->arrivesAt(QString::fromUtf8(scenario), Instant{12'500'000}));
+        m_user->command(CommandId::ExportSlides);
+        QVERIFY(m_user->notice("messageBar").contains(u"more than 500 slides"));
+        QVERIFY(QApplication::activeModalWidget() == nullptr);
+        QVERIFY(m_user->pressButton(QStringLiteral("Export the visible range")));
+        QVERIFY(m_user->notice("messageBar").startsWith(u"The visible range needs"));
+
+        m_user->window().cursor().lookAt(Instant{6'000'000});
+        for (int i = 0; i < 7; ++i)
+            tape().zoomIn();
+        QVERIFY(m_user->pressButton(QStringLiteral("Export the visible range")));
+        QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
+        auto *dialog = m_user->window().findChildren<QFileDialog *>().last();
+        Q_EMIT dialog->fileSelected(m_user->path(QStringLiteral("part.pdf")));
+        dialog->close();
+        QTRY_VERIFY(m_user->notice("messageBar").contains(u"part.pdf"));
+        const TapePlace visible = tape().place();
+        const RunStory &story = m_user->live().timeline.story();
+        int steps = 0;
+        for (std::size_t number = 0; number < story.stepCount(); ++number)
+            if (const StoryStep step = story.step(number);
+                step.last().at >= visible.from && step.first().at <= visible.to)
+                ++steps;
+        QVERIFY(visible.from > Instant{} && steps > 20);
+        QCOMPARE(pagesOf(QStringLiteral("part.pdf")), steps);
+    }
+
+private:
+    [[nodiscard]] int branch() { return m_user->live().branches->current; }
+    [[nodiscard]] TapeView &tape() { return *m_user->window().findChild<TapeView *>(); }
+    [[nodiscard]] QPoint fork() { return {qRound(tape().place().x(m_fork.at)), 10}; }
+
+    /// Returns the items that switch branches.
+    [[nodiscard]] QStringList openMenuOfFork()
+    {
+        QContextMenuEvent event(QContextMenuEvent::Mouse, fork(), tape().mapToGlobal(fork()));
+        QCoreApplication::sendEvent(&tape(), &event);
+        QStringList items;
+        if (const QWidget *menu = QApplication::activePopupWidget())
+            for (const QAction *action : menu->actions())
+                items << action->text();
+        return items.filter(QStringLiteral("Switch"));
+    }
+
+    [[nodiscard]] int pagesOf(const QString &name) const
+    {
+        return static_cast<int>(m_user->contentOf(name).count("/Type /Page\n"));
+    }
+    [[nodiscard]] int exportedPages(const QString &name)
+    {
+        m_user->save(name, CommandId::ExportSlides);
+        return pagesOf(name);
+    }
+
+    std::unique_ptr<StoryTeller> m_user;
+    BranchPoint m_fork;
+};
+
+QTEST_MAIN(TestTwoEndings)
+#include "tst_two_endings.moc"
