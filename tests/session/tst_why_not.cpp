@@ -175,6 +175,7 @@ private Q_SLOTS:
     void doesNotAdviseWaitingForAnOutageWithoutEnd();
     void letsAServerCatchUpFirst();
     void rebuildsADamagedServer();
+    void sparesAServerThatIsBeingRemoved();
     void saysWhoIsMissing();
     void saysThatAllMessagesAreLost();
     void blamesNoServerForADroppedCommand();
@@ -289,6 +290,27 @@ void TestWhyNot::rebuildsADamagedServer()
     perform(engine, act::Propose{S1, "Pay 17 euros"});
     QCOMPARE(linesOf(adviceFor(engine, why::Uncommitted{S1, Index{2}}), engine.names()),
              "rebuild S2");
+}
+
+/// S1 is being removed, and S4 stays. Restarting either of them would give the old voters a majority.
+void TestWhyNot::sparesAServerThatIsBeingRemoved()
+{
+    const NodeId s4 = Names::serverId(3);
+    Recorded engine(clusterOf(4, 1));
+    perform(engine, act::Timeout{S3});
+    runFor(engine, Duration::millis(200));
+    perform(engine, act::Crash{S1});
+    perform(engine, act::Crash{s4});
+    perform(engine, act::Reconfig{S3, {S2, S3, s4}, {}});
+    perform(engine, act::Submit{C1, "Pay 17 euros", S3});
+    runFor(engine, Duration::millis(200));
+    QCOMPARE(linesOf(adviceFor(engine, why::Waiting{C1}), engine.names()), "restart S4");
+    QVERIFY(
+        std::ranges::any_of(whyNotAtEnd(engine, why::Waiting{C1}).missing, [](const Missing &one) {
+            return one.text.ends_with("2 of 4; their majority needs 3");
+        }));
+    perform(engine, act::Isolate{s4}); // S4 now needs more actions than S1.
+    QCOMPARE(linesOf(adviceFor(engine, why::Waiting{C1}), engine.names()), "restart S4; heal S4");
 }
 
 void TestWhyNot::saysWhoIsMissing()

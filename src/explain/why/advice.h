@@ -48,8 +48,9 @@ using AdviceGoal = std::variant<goal::Commit, goal::Lead, goal::CatchUp, goal::R
 /// then the run continues. An empty list means just waiting.
 using Candidate = std::vector<Action>;
 
-/// Returns the action lists that may reach `wanted`, shortest first. A list may contain needless
-/// actions, or actions that the engine refuses.
+/// Returns the action lists that may reach `wanted`, shortest first. But lists that name a server
+/// which is being removed come after all others. A list may contain needless actions, or actions
+/// that the engine refuses.
 [[nodiscard]] std::vector<Candidate> candidatesFor(const AdviceGoal &wanted,
                                                    const ClusterView &view, ServerOptions options);
 /// Returns an intermediate goal to offer if no candidate reaches `wanted`. That is goal::CatchUp if
@@ -72,6 +73,8 @@ struct Advice {
 /// Returns the text that introduces the list of actions in `advice`, and says when the goal is
 /// reached. If `advice` has no actions, the text says that none is needed.
 [[nodiscard]] std::string adviceWords(const Advice &advice, const Names &names);
+/// Returns the sentence for the case that no candidate has reached `wanted`.
+[[nodiscard]] std::string noAdviceWords(const AdviceGoal &wanted, const Names &names);
 /// Returns the sentence that introduces the list of actions from untriedRepairsFor().
 [[nodiscard]] std::string untriedAdviceWords(const AdviceGoal &wanted, const Names &names);
 /// Returns a sentence for each action. Consecutive equal actions share one sentence with a count.

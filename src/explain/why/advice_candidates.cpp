@@ -40,23 +40,37 @@ public:
 
     [[nodiscard]] std::vector<Candidate> candidates() const
     {
-        const Candidate repairs = faultRepairs();
-        const Candidate settings = settingRepairs();
+        const NodeSet leaving = leavingServers();
+        const auto namesLeaving = [leaving](const Action &action) {
+            return std::ranges::any_of(namedIn(action),
+                                       [leaving](NodeId id) { return leaving.contains(id); });
+        };
+        // Needless actions are left out from the front, so a leaving server is spared if possible.
+        Candidate repairs = faultRepairs();
+        const auto others = std::ranges::stable_partition(repairs, namesLeaving);
         std::vector<Candidate> beginnings{{}};
         for (const Action &one : joinedCandidates(repairs, partialHeals()))
             beginnings.push_back({one});
-        if (repairs.size() > 1)
-            beginnings.push_back(repairs);
+        const Candidate settings = settingRepairs();
         for (const Action &one : settings)
             beginnings.push_back({one});
-        if (!settings.empty() && settings.size() + repairs.size() > 1)
-            beginnings.push_back(joinedCandidates(settings, repairs));
+        const auto addCombinations = [&](const Candidate &some) {
+            if (some.size() > 1)
+                beginnings.push_back(some);
+            if (!settings.empty() && settings.size() + some.size() > 1)
+                beginnings.push_back(joinedCandidates(settings, some));
+        };
+        if (others.size() < repairs.size())
+            addCombinations({others.begin(), others.end()});
+        addCombinations(repairs);
         std::vector<Candidate> all;
         const std::vector<Candidate> endings = finalMoves();
         for (const Candidate &beginning : beginnings)
             for (const Candidate &ending : endings)
                 all.push_back(joinedCandidates(beginning, ending));
-        std::ranges::stable_sort(all, {}, &Candidate::size);
+        std::ranges::stable_sort(all, {}, [&](const Candidate &one) {
+            return std::pair(std::ranges::any_of(one, namesLeaving), one.size());
+        });
         return all;
     }
 
@@ -86,6 +100,14 @@ public:
     }
 
 private:
+    /// Returns the servers that are no members once the current membership change is complete.
+    [[nodiscard]] NodeSet leavingServers() const
+    {
+        const Configuration &members = m_view.members;
+        const NodeSet voters = members.isJoint() ? members.next : m_view.voters;
+        return NodeSet::first(m_servers.size()) - voters - members.learners;
+    }
+
     /// True if `id` is a member in the configuration of at least one server. All servers are
     /// checked, because their logs can hold different configurations.
     [[nodiscard]] bool isNeeded(NodeId id) const

@@ -46,6 +46,30 @@ std::string adviceWords(const Advice &advice, const Names &names)
                       result);
 }
 
+std::string noAdviceWords(const AdviceGoal &wanted, const Names &names)
+{
+    return std::visit(
+        Overload{
+            [](const goal::Commit &commit) {
+                return phrase("Advice", "No short way was found to commit entry %1.")
+                    .arg(numeral(commit.index));
+            },
+            [&](const goal::Lead &lead) {
+                return phrase("Advice", "No short way was found to make %1 the leader.")
+                    .arg(names.of(lead.server));
+            },
+            [&](const goal::CatchUp &catchUp) {
+                return phrase("Advice", "No short way was found to let %1 catch up.")
+                    .arg(names.of(catchUp.server));
+            },
+            [&](const goal::Reply &reply) {
+                return phrase("Advice", "No short way was found to get a reply for %1.")
+                    .arg(names.of(reply.client));
+            },
+        },
+        wanted);
+}
+
 std::string untriedAdviceWords(const AdviceGoal &wanted, const Names &names)
 {
     return phrase("Advice", "So that %1, try:").arg(goalClause(wanted, names));

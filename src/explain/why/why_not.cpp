@@ -68,6 +68,8 @@ private:
     /// Names the `holders` of the entry `at` whose confirmations `leader` lacks for a majority.
     void sayMissingConfirmations(const ServerView &leader, NodeSet holders, Index at);
     void sayWhenLeaderReplies(const ServerView &leader, const ClientView &client);
+    /// Says how many voters are needed, if too few of them are running.
+    void sayLackOfVoters();
     void sayManual()
     {
         if (m_view.links.isManual())
@@ -344,6 +346,28 @@ void Asking::sayWhenLeaderReplies(const ServerView &leader, const ClientView &cl
             "§5.3");
 }
 
+void Asking::sayLackOfVoters()
+{
+    const ServerView *leader = m_view.leader();
+    const Tally running = tallyFurthestFromMajority(
+        talliesOf(m_view.members.isJoint() ? m_view.members : Configuration{m_view.voters},
+                  runningAmong(m_view.servers),
+                  leader != nullptr ? optionsIn(m_options, leader->id).broken : RuleSet()));
+    if (running.missing() == 0)
+        return;
+    const auto sentence =
+        running.set == Tally::Set::Old
+            ? phrase("WhyNot", "The members are changing. Old voters that are running: %1 of %2; "
+                               "their majority needs %3")
+        : running.set == Tally::Set::New
+            ? phrase("WhyNot", "The members are changing. New voters that are running: %1 of %2; "
+                               "their majority needs %3")
+            : phrase("WhyNot", "Voters that are running: %1 of %2; a majority needs %3");
+    say(sentence.arg(numeral(running.countedVoters), numeral(running.totalVoters),
+                     numeral(running.needs)),
+        running.set == Tally::Set::All ? "§5.3" : "§6");
+}
+
 WhyNot Asking::ask(const why::Waiting &asked)
 {
     const ClientView *client = m_view.client(asked.client);
@@ -373,6 +397,7 @@ WhyNot Asking::ask(const why::Waiting &asked)
     else if (!isStalled || (leader->id != server && client->status.redirectedFrom == server))
         sayWhenLeaderReplies(*leader, *client);
     sayManual();
+    sayLackOfVoters();
     sayObstacles(leader ? leader->id : server);
     sayLink(asked.client, leader ? leader->id : server);
     m_told.goal = goal::Reply{asked.client, client->status.op};
