@@ -21,6 +21,8 @@ constexpr std::size_t kFewestOtherRuns = 100;
 /// runs, and unlucky if it is among the slowest 1/N. In both cases it must also differ from the
 /// median by more than 1/N of the median.
 constexpr int kLuckThresholdDivisor = 10;
+/// With N as this constant, a wait is usual if at least 1/N of the runs took about as long.
+constexpr int kLargeGroupDivisor = 4;
 
 void forEachFactDuring(const Timeline &timeline, const Wait &wait,
                        const std::function<void(const StoryFact &)> &visit)
@@ -213,13 +215,24 @@ std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Du
     if (wait.end && asFast - faster == otherRuns.runs())
         return phrase("Luck", "No luck is involved: all %1 other runs took exactly as long.")
             .arg(all);
-    if (asSlow * kLuckThresholdDivisor <= otherRuns.runs() && wait.length > median + margin)
+    const bool isSlow =
+        asSlow * kLuckThresholdDivisor <= otherRuns.runs() && wait.length > median + margin;
+    const bool isFast = wait.end && asFast * kLuckThresholdDivisor <= otherRuns.runs()
+                        && wait.length < median - margin;
+    // The runs may form several groups. A wait at the edge of a large group is not rare.
+    const Duration tolerance{wait.length.micros / kLuckThresholdDivisor};
+    const std::size_t alike =
+        otherRuns.between(wait.length - tolerance, wait.length + tolerance).size();
+    if (wait.end && (isSlow || isFast) && alike * kLargeGroupDivisor >= otherRuns.runs())
+        return phrase("Luck", "Usual: %1 of %2 other runs took about as long.")
+            .arg(numeral(alike), all);
+    if (isSlow)
         return phrase("Luck", "Unlucky: %1 of %2 other runs were faster.")
             .arg(numeral(faster), all);
     if (!wait.end)
         return phrase("Luck", "Usual so far: after %3, %1 of %2 other runs were still waiting too.")
             .arg(numeral(otherRuns.runs() - asFast), all, durationWords(wait.length));
-    if (asFast * kLuckThresholdDivisor <= otherRuns.runs() && wait.length < median - margin)
+    if (isFast)
         return phrase("Luck", "Lucky: %1 of %2 other runs were slower.")
             .arg(numeral(otherRuns.runs() - asFast), all);
     if (asSlow * kLuckThresholdDivisor <= otherRuns.runs()

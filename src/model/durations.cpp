@@ -113,6 +113,13 @@ bool containsWait(const Timeline &timeline, const Wait &wait)
     return here->cause == wait.cause && here->from == wait.from && here->length >= wait.length;
 }
 
+CommandState stateOfCommand(const ClientStatus &sent, const ClientStatus &now)
+{
+    if (now.op == sent.op && now.open)
+        return CommandState::Open;
+    return now.answered == sent.answered ? CommandState::GivenUp : CommandState::Answered;
+}
+
 std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment, NodeId client)
 {
     const auto statusIn = [client](const ClusterView &view) {
@@ -124,10 +131,12 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
     const std::uint64_t cause =
         past.since(moment, [&](const ClusterView &view) { return statusIn(view).op == op; });
     const ClientStatus sent = statusIn(past.view(cause));
-    const auto end = past.until(cause, [&](const ClusterView &view) {
-        return statusIn(view).op == op && statusIn(view).open;
-    });
-    if (!sent.open || (end && statusIn(past.view(*end)).answered == sent.answered))
+    const auto stateIn = [&](const ClusterView &view) {
+        return stateOfCommand(sent, statusIn(view));
+    };
+    const auto end = past.until(
+        cause, [&](const ClusterView &view) { return stateIn(view) == CommandState::Open; });
+    if (!sent.open || (end && stateIn(past.view(*end)) == CommandState::GivenUp))
         return std::nullopt; // No command is open, or the client has given up.
     // The command may have been sent before the timeline's first moment.
     if (cause == timeline.first())

@@ -38,6 +38,10 @@ struct Wait {
 /// settings, it might have stayed in office. Returns nothing if the timeline shows no such leader.
 [[nodiscard]] std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline,
                                                           const Wait &wait);
+/// The state of a client's wait for the answer to one command.
+enum class CommandState { Open, Answered, GivenUp };
+/// Returns the state of the command that was open in `sent`, by the client's later status `now`.
+[[nodiscard]] CommandState stateOfCommand(const ClientStatus &sent, const ClientStatus &now);
 /// Returns the wait for the answer to the last command that `client` had sent by `moment`. Returns
 /// nothing if the client had sent no command, if it gave up on the command, or if the timeline does
 /// not show when the command was sent.

@@ -1,5 +1,6 @@
 #include "picture/tape.h"
 
+#include "model/story/leaderless_period.h"
 #include "model/story/run_story.h"
 
 #include <algorithm>
@@ -38,8 +39,12 @@ void Tape::takeUp(const Timeline &timeline)
     });
     m_seen = timeline.end();
     const auto &reigns = timeline.story().reigns();
-    for (std::size_t place = m_terms.size(); place < reigns.size(); ++place) {
-        const Reign &reign = reigns[place];
+    for (; m_reignCount < reigns.size(); ++m_reignCount) {
+        if (m_reignCount > 0 && isZeroLengthLeaderReturn(reigns, m_reignCount - 1)) {
+            m_terms.pop_back(); // The time without a leader goes on, as in waitForLeader().
+            continue;
+        }
+        const Reign &reign = reigns[m_reignCount];
         m_terms.push_back(
             {reign.from, reign.term, reign.isLed() ? std::optional(reign.leader) : std::nullopt});
     }

@@ -47,6 +47,8 @@ public:
     [[nodiscard]] Instant keptFrom() const { return m_keptFrom; }
     [[nodiscard]] bool isCut() const { return m_isCut; }
     [[nodiscard]] const std::vector<Stretch> &terms() const { return m_terms; }
+    /// Returns the number of reigns that were taken up. It grows whenever terms() changes.
+    [[nodiscard]] std::size_t reignCount() const { return m_reignCount; }
     [[nodiscard]] const std::vector<Sign> &signs() const { return m_signs; }
     /// Returns the places in signs() of all but plain commits, which are most of a long run.
     [[nodiscard]] const std::vector<std::size_t> &rareSigns() const { return m_rareSigns; }
@@ -65,6 +67,7 @@ public:
 
 private:
     std::vector<Stretch> m_terms; ///< in order
+    std::size_t m_reignCount = 0;
     std::vector<Sign> m_signs;    ///< in order
     std::vector<std::size_t> m_rareSigns;
     Names m_names;

@@ -1,5 +1,6 @@
 #include "session/session.h"
 
+#include "model/story/run_story.h"
 #include "session/player/found_run.h"
 #include "session/session_run.h"
 #include "sim/pure_engine.h"
@@ -29,6 +30,35 @@ BranchFacts branchFactsFor(const Action &action, const Engine &engine, Instant a
     facts.cause = QString::fromStdString(actionText(action, engine.names()));
     facts.parting = at;
     return facts;
+}
+
+/// Fills in what `reruns` need to know of the original run, which has the `timeline` and the
+/// actions `done`. The reruns begin before the action with the index `first`.
+void addOriginalCourse(Reruns &reruns, const Timeline &timeline, const Recording &done,
+                       std::size_t first)
+{
+    const Wait &wait = reruns.wait;
+    const auto actionsUpTo = [&](std::uint64_t moment) {
+        return placeOf(timeline, done.size(), {moment, timeline.moment(moment).at}).actions;
+    };
+    const std::size_t during = actionsUpTo(wait.end.value_or(timeline.end() - 1));
+    std::size_t repeated = during;
+    const RunStory &story = timeline.story();
+    if (const std::size_t vacancy = wait.client.isClient() ? 0 : story.reignIndexAt(wait.cause);
+        vacancy > 0) {
+        reruns.reignBefore = story.reigns()[vacancy - 1];
+        const Reign &after = story.reigns()[story.reignIndexAt(wait.end.value_or(wait.cause))];
+        if (after.leader == reruns.reignBefore.leader && after.term == reruns.reignBefore.term)
+            repeated = actionsUpTo(timeline.lastUpTo(after.from));
+    }
+    for (std::size_t i = first; i < repeated; ++i) {
+        if (std::holds_alternative<act::Set>(done[i].action)) {
+            reruns.areSettingsUnchanged = reruns.areSettingsUnchanged && i >= during;
+        } else if (!std::holds_alternative<act::Reseed>(done[i].action)) {
+            reruns.actions.push_back(done[i]);
+            reruns.actionCountAfterWait += i >= during ? 1 : 0;
+        }
+    }
 }
 
 } // namespace
@@ -156,12 +186,7 @@ void Session::prepareReruns(const Wait &wait)
         Reruns reruns{
             wait, from->backend->engine, {state.options, state.links.commonTraits()}, isSent, true,
             {}};
-        const RunPlace end = placeOf(timeline, done.size(), {last, timeline.moment(last).at});
-        for (std::size_t i = start.actions; i < end.actions; ++i)
-            if (std::holds_alternative<act::Set>(done[i].action))
-                reruns.areSettingsUnchanged = false;
-            else if (!std::holds_alternative<act::Reseed>(done[i].action))
-                reruns.actions.push_back(done[i]);
+        addOriginalCourse(reruns, timeline, done, start.actions);
         Q_EMIT rerunsPrepared(
             {std::make_shared<const SessionCheckpoint>(*std::move(from)), reruns, timeline.names(),
              run.history.hasOwnSettingAmong(start.actions, *run.backend->engine())});
@@ -184,7 +209,7 @@ ScriptedBranch SessionReruns::branch(const RerunSettings &with, std::size_t run,
                                      const QString &name) const
 {
     PureEngine engine(*reruns.startCheckpoint);
-    const std::size_t before = engine.recording().size();
+    const RunPlace before = engine.place();
     if (engine.start())
         reruns.play(engine, with, run);
     return {from, scriptOfActions(engine, before, engine.now()), name,

@@ -49,6 +49,9 @@ public:
 
     /// Gets every message of what happens from now on; it must outlive the engine.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
+    /// Sets a function that is called after each turn and each action, also after the turns within
+    /// an action such as `settle`. It may read the engine, but not change it. It may be empty.
+    void setWatcher(std::function<void()> watcher) { m_watcher = std::move(watcher); }
     void setGrant(Grant grant) { m_grant = grant; }
     /// Keeps the whole run from its start on, so that it can be gone back to; before start(). before: of
     /// the run that this one goes on from, so that its past stays.
@@ -331,6 +334,7 @@ private:
     Grant m_grant = Grant::Window;
     std::shared_ptr<const LinkTable> m_linksToTell; ///< a copy of m_run.links; none after a change
     std::vector<TraceSink *> m_sinks;
+    std::function<void()> m_watcher;
     Timeline m_before;                            ///< until start()
     std::unique_ptr<TimelineRecorder> m_recorder; ///< null: the run is not kept
     std::unique_ptr<Chronicler> m_chronicler;     ///< of a kept run, once it has started

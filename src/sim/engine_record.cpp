@@ -87,6 +87,8 @@ void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
         recordSnapshot(self, facts->logChange);
     if (m_chronicler)
         m_chronicler->endTurn(m_recorder->moment());
+    if (m_watcher)
+        m_watcher();
     if (!scheduled)
         return;
     if (m_recorder)
@@ -124,6 +126,8 @@ void Engine::keepAction()
         m_chronicler->endTurn(m_recorder->moment());
     if (m_recorder)
         m_recorder->acted(runFacts());
+    if (m_watcher)
+        m_watcher();
 }
 
 void Engine::recordFacts(const Turn &turn, const ServerFacts &facts)

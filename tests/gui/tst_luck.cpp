@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(other.length != wait.length);
         const auto branch = branches.first().first().value<ScriptedBranch>();
         QVERIFY(branch.name.endsWith(QString::fromStdString(durationWords(other.length))));
-        QVERIFY(branch.script.statements.at(1).text.startsWith(u"reseed "));
+        QVERIFY(branch.script.statements.at(0).text.startsWith(u"reseed "));
         QVERIFY(luck()->isVisible());
     }
 
@@ -163,6 +163,23 @@ private Q_SLOTS:
         link().act(act::Set{{}, change});
         QTRY_VERIFY(luck()->histograms().words().contains(u"Repeat my later actions"));
         QVERIFY(!luck()->histograms().words().contains(u"pre-vote"));
+    }
+
+    /// The old leader returns for zero time whenever one save ends and the next one begins.
+    void theTimelineShowsAnOutageByStalledDisksWhole()
+    {
+        QVERIFY(m_window->opener().open(loadGeneratedScenario(
+            QStringLiteral("cluster 3 seed=12\nclient C1 retry=all\nat 1s\n"
+                           "disk delay=250ms blocking=on\nat 1500ms\ncall C1 put x 1\nat 6s\n"),
+            QStringLiteral("test"))));
+        QTRY_VERIFY(link().live().view && link().live().view->now == Instant{6'000'000});
+        const Wait wait = lastWait();
+        auto *tape = m_window->findChild<TapeView *>();
+        const QPointF point(tape->place().x(wait.from + Duration{100'000}), 20);
+        QVERIFY(wait.length > Duration::seconds(4));
+        QVERIFY2(tape->wordsAt(point).endsWith(lengthWords(wait.length)
+                                               + QStringLiteral(" without a working leader")),
+                 qPrintable(tape->wordsAt(point)));
     }
 
     void thePageClosesInABranchThatLacksItsWait()
@@ -247,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(took > Duration::millis(48) && took <= Duration::millis(60)); // of four messages
         const auto branch = branches.first().first().value<ScriptedBranch>();
         QVERIFY(branch.name.endsWith(QString::fromStdString(durationWords(took))));
-        QVERIFY(branch.script.statements.at(3).text.startsWith(u"submit "));
+        QVERIFY(branch.script.statements.at(1).text.startsWith(u"submit "));
     }
 
 private:

@@ -66,7 +66,7 @@ void TapeView::setTheme(const Theme &theme)
 void TapeView::show(const Timeline &timeline, Instant seen, bool isPast)
 {
     const auto outline = [this] {
-        return std::tuple(place(), m_isPast, m_tape.isEmpty(), m_tape.keptFrom(), m_tape.terms().size());
+        return std::tuple(place(), m_isPast, m_tape.isEmpty(), m_tape.keptFrom(), m_tape.reignCount());
     };
     const auto outlineBefore = outline();
     const std::vector<TapeLabel> labelsBefore = tapeLabels(m_tape, place(), look(), m_theme);

@@ -56,7 +56,7 @@ FoundRun foundRunOf(const explore::Finding &finding)
 {
     const explore::Story &story = finding.story;
     PureEngine engine = story.from ? PureEngine(*story.from) : PureEngine(story.setup);
-    const std::size_t before = engine.recording().size();
+    const RunPlace before = engine.place();
     explore::enact(story, engine);
     const Instant end = story.end + restOf(finding, engine);
     FoundRun found{scriptOfActions(engine, before, end), end};
@@ -64,15 +64,20 @@ FoundRun foundRunOf(const explore::Finding &finding)
     return found;
 }
 
-Script scriptOfActions(const Engine &engine, std::size_t first, Instant end)
+Script scriptOfActions(const Engine &engine, const RunPlace &from, Instant end)
 {
     Script script;
     const auto add = [&all = script.statements](const QString &text, auto what) {
         all.push_back({static_cast<int>(all.size()) + 1, text, std::move(what)});
     };
-    for (std::size_t i = first; i < engine.recording().size(); ++i) {
+    for (std::size_t i = from.actions; i < engine.recording().size(); ++i) {
         const RecordedAction &done = engine.recording()[i];
-        add({}, line::At{done.at});
+        // An `at` line for the current time would handle a resumed server's missed events.
+        if (done.at > (i == from.actions ? from.at : engine.recording()[i - 1].at))
+            add({}, line::At{done.at});
+        const std::uint64_t handled = i == from.actions && done.at == from.at ? from.turnsFirst : 0;
+        if (done.turnsFirst > handled)
+            add({}, line::Step{done.turnsFirst - handled});
         add(QString::fromStdString(actionText(done.action, engine.names())),
             line::Do{done.action, {}});
     }

@@ -19,7 +19,8 @@ struct FoundRun {
     Instant end;   ///< right after the property fell
 };
 [[nodiscard]] FoundRun foundRunOf(const explore::Finding &finding);
-/// Returns a script with the recorded actions of a run from number `first` on, which ends at `end`.
-[[nodiscard]] Script scriptOfActions(const Engine &engine, std::size_t first, Instant end);
+/// Returns a script that continues a run from the place `from` with its recorded actions, and ends
+/// at `end`.
+[[nodiscard]] Script scriptOfActions(const Engine &engine, const RunPlace &from, Instant end);
 
 } // namespace flotilla

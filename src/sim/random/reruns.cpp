@@ -1,8 +1,8 @@
 #include "sim/random/reruns.h"
 
-#include "model/working_leader.h"
 #include "sim/exhaustive/crew.h"
 #include "sim/pure_engine.h"
+#include "sim/random/wait_meter.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,48 +73,13 @@ std::vector<RecordedAction> activeTimerActions(const EngineState &state)
     return found;
 }
 
-/// Detects the end of a Wait. A client's wait ends when its command is answered or given up. A wait
-/// for a leader ends when there is a working leader. If one was working at the start, the new
-/// leader must have a higher term.
-class WaitEndDetector {
-public:
-    /// Starts to watch `engine`, which must be just past the event that began the wait. `client` is
-    /// NodeId{} if the wait is for a leader.
-    WaitEndDetector(const Engine &engine, NodeId client)
-        : m_engine(engine), m_client(client), m_initialLeaderTerm(leaderTerm()),
-          m_initialClientStatus(clientStatus())
-    {
-    }
-
-    [[nodiscard]] bool isOver() const
-    {
-        return m_client.isClient()
-                   ? clientStatus().op != m_initialClientStatus.op || !clientStatus().open
-                   : leaderTerm() > m_initialLeaderTerm;
-    }
-    [[nodiscard]] bool hasClientGivenUp() const
-    {
-        return m_client.isClient() && clientStatus().answered == m_initialClientStatus.answered;
-    }
-
-private:
-    [[nodiscard]] Term leaderTerm() const
-    {
-        const ServerView *leader =
-            workingLeaderAmong(m_engine.servers(), m_engine.links(), m_engine.options());
-        return leader != nullptr ? leader->status.currentTerm : Term{};
-    }
-    [[nodiscard]] ClientStatus clientStatus() const
-    {
-        return m_client.isClient() ? m_engine.clients()[m_client.clientPlace()].status
-                                   : ClientStatus{};
-    }
-
-    const Engine &m_engine;
-    NodeId m_client;
-    Term m_initialLeaderTerm;
-    ClientStatus m_initialClientStatus;
-};
+/// Handles the events that preceded `done` at its own time, as far as `engine` has such events.
+void handleEventsBefore(const RecordedAction &done, Engine &engine)
+{
+    while (engine.now() == done.at && engine.turnsAtThisInstant() < done.turnsFirst)
+        if (const auto stepped = engine.step(done.at + Duration{1}); !stepped || !*stepped)
+            return;
+}
 
 } // namespace
 
@@ -207,24 +172,35 @@ bool Reruns::areComparableToOriginal() const
                });
 }
 
-std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSettings,
-                                     std::size_t runNumber, const StopPredicate &isStopped) const
+std::optional<Duration> Reruns::measure(Engine &engine, Duration limit,
+                                        const StopPredicate &isStopped) const
 {
     // The results of act() are ignored. A rerun can differ from the original run, so the engine may
     // refuse a recorded action; the rerun then goes on without it.
+    if (startsBeforeTriggeringAction)
+        (void)engine.act(actions.front().action);
+    auto pending = std::span(actions).subspan(startsBeforeTriggeringAction ? 1 : 0);
+    const std::function act = [&](const RecordedAction &done) {
+        handleEventsBefore(done, engine);
+        (void)engine.act(done.action);
+    };
+    const WaitMeter meter(engine, wait, reignBefore);
+    // The instant in which the wait seems to end is played completely; see WaitMeter::end().
+    const auto until = [&] { return meter.end() ? *meter.end() + Duration{1} : wait.from + limit; };
+    while (replayNextStep(engine, pending, until(), act))
+        if (isStopped && isStopped())
+            return std::nullopt;
+    const std::optional<Instant> end = meter.end();
+    return end && !meter.hasClientGivenUp() ? std::optional(*end - wait.from) : std::nullopt;
+}
+
+std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSettings,
+                                     std::size_t runNumber, const StopPredicate &isStopped) const
+{
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
     reseedForRerun(engine, startCheckpoint->state, runNumber);
-    const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };
-    if (startsBeforeTriggeringAction)
-        act(actions.front());
-    auto pending = std::span(actions).subspan(startsBeforeTriggeringAction ? 1 : 0);
-    const WaitEndDetector watch(engine, wait.client);
-    const Instant end = wait.from + timeLimit(newSettings);
-    while (!watch.isOver())
-        if ((isStopped && isStopped()) || !replayNextStep(engine, pending, end, act))
-            return std::nullopt;
-    return watch.hasClientGivenUp() ? std::nullopt : std::optional(engine.now() - wait.from);
+    return measure(engine, timeLimit(newSettings), isStopped);
 }
 
 Samples Reruns::play(const RerunSettings &newSettings, std::size_t first, std::size_t count,

@@ -3,6 +3,7 @@
 #include "model/distribution.h"
 #include "model/durations.h"
 #include "model/run_place.h"
+#include "model/story/reign.h"
 
 #include <cstdint>
 #include <functional>
@@ -64,7 +65,16 @@ struct Reruns {
     /// recorded from the checkpoint to the end of the original wait, or to the end of the timeline
     /// if that wait is not over. `set` and `reseed` are left out.
     std::vector<RecordedAction> actions;
+    /// The number of `actions` that follow the end of the original wait, at the same time. They are
+    /// repeated if the former leader has returned then, because they decide whether it stays.
+    std::size_t actionCountAfterWait = 0;
+    /// The reign that ended when a wait for a leader began; without a leader if there was none.
+    Reign reignBefore = {};
 
+    [[nodiscard]] std::span<const RecordedAction> actionsDuringWait() const
+    {
+        return std::span(actions).first(actions.size() - actionCountAfterWait);
+    }
     /// Returns how long a rerun may wait before it counts as never ending.
     [[nodiscard]] Duration timeLimit(const RerunSettings &newSettings) const;
     /// True if reruns with unchanged `settings` can be compared with the original wait. That is not
@@ -75,9 +85,13 @@ struct Reruns {
     /// Polled during the reruns, possibly from several threads at once. If it returns true, the
     /// reruns are cancelled and their results are meaningless.
     using StopPredicate = std::function<bool()>;
-    /// Plays rerun `runNumber` (counted from 0) on `engine`, which must be at `startCheckpoint`.
-    /// Returns the length of the wait. Returns nothing if the wait exceeds timeLimit(), the client
-    /// gives up, the engine fails, or `isStopped` cancels the rerun.
+    /// Repeats `actions` on `engine`, which must be at `startCheckpoint`, and returns the length of
+    /// the wait. Returns nothing if the wait exceeds `limit`, the client gives up, the engine
+    /// fails, or `isStopped` cancels the rerun.
+    std::optional<Duration> measure(Engine &engine, Duration limit,
+                                    const StopPredicate &isStopped = {}) const;
+    /// Gives `engine` the `newSettings` and the seed of rerun `runNumber` (counted from 0). Then
+    /// calls measure() with timeLimit().
     std::optional<Duration> play(Engine &engine, const RerunSettings &newSettings,
                                  std::size_t runNumber, const StopPredicate &isStopped = {}) const;
     /// Plays `count` reruns, numbered from `first`, in parallel on all cores.
