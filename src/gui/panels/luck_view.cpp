@@ -1,7 +1,6 @@
 #include "gui/panels/luck_view.h"
 
 #include "explain/luck.h"
-#include "gui/base/background.h"
 #include "gui/base/words.h"
 
 #include <algorithm>
@@ -11,7 +10,10 @@
 namespace flotilla {
 
 LuckView::LuckView(SessionLink *session, QWidget *parent)
-    : HistogramView(parent), m_session(session)
+    : HistogramView(parent), m_session(session),
+      m_loop(
+          this, [this] { return nextBatch(); },
+          [this](const RerunSeries &longer) { takeBatch(longer); })
 {
     setBarAction([this](Histograms::Bar bar) {
         playRunAsBranch(m_rerunSeries[bar.row], histograms().medianRunOf(bar));
@@ -23,14 +25,7 @@ LuckView::LuckView(SessionLink *session, QWidget *parent)
         if (isOtherRun)
             forget();
     });
-    connect(&m_batchWatcher, &QFutureWatcher<RerunSeries>::finished, this,
-            &LuckView::handleBatchFinished);
     hide();
-}
-
-LuckView::~LuckView()
-{
-    m_batchWatcher.cancel();
 }
 
 void LuckView::ask(const Wait &wait)
@@ -53,7 +48,7 @@ void LuckView::ask(const Wait &wait)
 
 void LuckView::forget()
 {
-    cancelRerunBatch();
+    m_loop.cancel();
     m_examinedWait.reset();
     m_rerunInput = {};
     m_rerunSeries.clear();
@@ -83,7 +78,7 @@ void LuckView::handleRerunsPrepared(const SessionReruns &reruns)
                                      addSeries({shown.timeline.options(act.number), own.links});
                                  });
     addSeriesForShownSettings(shown);
-    startRerunBatch();
+    m_loop.resume();
 }
 
 void LuckView::addSeriesForShownSettings(const Snapshot &shown)
@@ -91,7 +86,7 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
     if (!m_rerunInput.from || !shown.view || shown.view->now < m_rerunInput.reruns.wait.from)
         return;
     addSeries({shown.timeline.options(shown.moment()), shown.view->links.commonTraits()});
-    startRerunBatch();
+    m_loop.resume();
 }
 
 /// Adds a series of reruns for `settings`, unless a series with equivalent settings exists. Keeps
@@ -115,45 +110,29 @@ void LuckView::addSeries(RerunSettings settings)
     rebuildHistograms(); // Rebuild now, so that a click cannot hit a bar of the removed series.
 }
 
-/// Starts the next batch of reruns in the background, for the series with the fewest samples.
-/// Does nothing if the view is hidden, a batch is pending, or all series are complete.
-void LuckView::startRerunBatch()
+/// Returns a batch for the series with the fewest samples, unless all series are complete.
+RerunLoop<LuckView::RerunSeries>::Batch LuckView::nextBatch() const
 {
     const auto next = std::ranges::min_element(
         m_rerunSeries, {}, [](const RerunSeries &series) { return series.samples.size(); });
-    if (!isVisible() || m_isBatchPending || next == m_rerunSeries.end()
-        || next->samples.size() == kRerunCount)
-        return;
-    m_isBatchPending = true;
-    m_batchWatcher.setFuture(
-        inBackground<RerunSeries>([reruns = m_rerunInput.reruns, series = *next](auto &promise) {
-            const std::size_t done = series.samples.size();
-            const Samples more = reruns.play(series.settings, done, nextRerunBatchSize(done),
-                                             [&promise] { return promise.isCanceled(); });
-            RerunSeries longer = series;
-            longer.samples.insert(longer.samples.end(), more.begin(), more.end());
-            return longer;
-        }));
+    if (next == m_rerunSeries.end() || next->samples.size() == kRerunCount)
+        return {};
+    return [reruns = m_rerunInput.reruns, series = *next](const Reruns::StopPredicate &isStopped) {
+        const std::size_t done = series.samples.size();
+        const Samples more =
+            reruns.play(series.settings, done, nextRerunBatchSize(done), isStopped);
+        RerunSeries longer = series;
+        longer.samples.insert(longer.samples.end(), more.begin(), more.end());
+        return longer;
+    };
 }
 
-void LuckView::cancelRerunBatch()
+void LuckView::takeBatch(const RerunSeries &longer)
 {
-    m_batchWatcher.cancel();
-    m_batchWatcher.setFuture({});
-    m_isBatchPending = false;
-}
-
-void LuckView::handleBatchFinished()
-{
-    if (!m_batchWatcher.isFinished() || m_batchWatcher.future().resultCount() == 0)
-        return;
-    m_isBatchPending = false;
-    const RerunSeries longer = m_batchWatcher.result();
     for (RerunSeries &series : m_rerunSeries)
         if (series.settings == longer.settings)
             series = longer;
     rebuildHistograms();
-    startRerunBatch();
 }
 
 Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
@@ -200,8 +179,8 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
                 luckVerdictWords(reruns.wait, row.distribution, reruns.timeLimit(series.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
     QStringList sentences{verdict, m_waitLengthExplanation,
-                          QString::fromStdString(repeatedActionWords(reruns.wait, reruns.actions,
-                                                                     m_rerunInput.names))};
+                          QString::fromStdString(repeatedActionWords(
+                              reruns.wait, reruns.actionsDuringWait(), m_rerunInput.names))};
     sentences.removeAll(QString());
     if (m_showsVerdict && !verdict.isEmpty())
         row.title.prepend(sentences.join(u' ') + QStringLiteral("\n\n"));
@@ -253,16 +232,6 @@ void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::siz
                             took ? tr("another run, with %1").arg(lengthWords(*took))
                                  : tr("another run, without an end")));
     Q_EMIT m_session->playRequested();
-}
-
-void LuckView::showEvent(QShowEvent * /*event*/)
-{
-    startRerunBatch();
-}
-
-void LuckView::hideEvent(QHideEvent * /*event*/)
-{
-    cancelRerunBatch();
 }
 
 } // namespace flotilla

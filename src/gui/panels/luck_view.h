@@ -1,9 +1,8 @@
 #pragma once
 
+#include "gui/panels/rerun_loop.h"
 #include "gui/widgets/histogram_view.h"
 #include "session/session_link.h"
-
-#include <QFutureWatcher>
 
 #include <optional>
 #include <vector>
@@ -22,7 +21,6 @@ class LuckView : public HistogramView {
 
 public:
     LuckView(SessionLink *session, QWidget *parent);
-    ~LuckView() override;
 
     /// Hides the sentence that judges the user's own run, for a lesson page that has its own text.
     void hideVerdict() { m_showsVerdict = false; }
@@ -43,10 +41,6 @@ Q_SIGNALS:
     /// Emitted by forget(), which is also called when the session switches to another run.
     void forgotten();
 
-protected:
-    void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
-
 private:
     /// The reruns with one set of settings, which make up one histogram.
     struct RerunSeries {
@@ -57,9 +51,8 @@ private:
     void handleRerunsPrepared(const SessionReruns &reruns);
     void addSeriesForShownSettings(const Snapshot &shown);
     void addSeries(RerunSettings settings);
-    void startRerunBatch();
-    void cancelRerunBatch();
-    void handleBatchFinished();
+    [[nodiscard]] RerunLoop<RerunSeries>::Batch nextBatch() const;
+    void takeBatch(const RerunSeries &longer);
     [[nodiscard]] Histograms::Row histogramRowOf(const RerunSeries &series) const;
     void rebuildHistograms();
     void playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run);
@@ -76,12 +69,10 @@ private:
     SessionReruns m_rerunInput;
     /// One series per histogram. The first series has the settings of the original wait.
     std::vector<RerunSeries> m_rerunSeries;
-    QFutureWatcher<RerunSeries> m_batchWatcher;
+    RerunLoop<RerunSeries> m_loop;
     /// True if a change of the settings got no histogram, because it might have prevented the wait.
     bool m_hasUncomparedSettings = false;
     bool m_showsVerdict = true;
-    /// True from the start of a batch until its result is handled or the batch is cancelled.
-    bool m_isBatchPending = false;
 };
 
 } // namespace flotilla

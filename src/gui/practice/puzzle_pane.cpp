@@ -3,7 +3,6 @@
 #include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "formats/input/run_link.h"
-#include "gui/base/background.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/input/key_bindings.h"
 #include "gui/input/key_texts.h"
@@ -63,13 +62,9 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText,
         const std::function<void()> action = m_onVerdictButtonClicked;
         action();
     });
-    connect(&m_hintSearchWatcher, &QFutureWatcherBase::finished, this, &PuzzlePane::showHint);
 }
 
-PuzzlePane::~PuzzlePane()
-{
-    cancelHintSearch();
-}
+PuzzlePane::~PuzzlePane() = default;
 
 void PuzzlePane::setAssignmentHintPolicy(practice::HintPolicy hints, int takenEarlier)
 {
@@ -176,7 +171,7 @@ void PuzzlePane::undo()
 
 void PuzzlePane::showGameState()
 {
-    cancelHintSearch();
+    m_hintSearch.cancel();
     const auto &played = m_game.playedMoves();
     showOnStage(m_game.view());
     showGoal();
@@ -298,28 +293,20 @@ void PuzzlePane::showSolved()
 
 void PuzzlePane::startHintSearch()
 {
-    cancelHintSearch();
-    m_hintSearchCancelFlag = std::make_shared<std::atomic<bool>>(false);
-    m_hintSearchWatcher.setFuture(inBackground<practice::PuzzleHint>(
-        [isCancelled = m_hintSearchCancelFlag, puzzle = m_game.puzzle(), moves = m_game.moves()](
-            auto &) { return practice::findHint(puzzle, moves, *isCancelled); }));
+    m_hintSearch.start(
+        [puzzle = m_game.puzzle(),
+         moves = m_game.moves()](const BackgroundJob::CancelFlag &isCancelled) {
+            return practice::findHint(puzzle, moves, isCancelled);
+        },
+        [this](const practice::PuzzleHint &hint) { showHint(hint); });
     m_onVerdictButtonClicked = [this] { showGameState(); };
     m_ui->verdictCard->showVerdict(
         {VerdictCard::Tone::Note, tr("Searching all moves…"), {}, tr("Stop searching")});
 }
 
-void PuzzlePane::cancelHintSearch()
-{
-    if (const auto isCancelled = std::exchange(m_hintSearchCancelFlag, nullptr))
-        *isCancelled = true;
-}
-
-void PuzzlePane::showHint()
+void PuzzlePane::showHint(const practice::PuzzleHint &hint)
 {
     using Kind = practice::PuzzleHint::Kind;
-    if (!std::exchange(m_hintSearchCancelFlag, nullptr))
-        return;
-    const practice::PuzzleHint hint = m_hintSearchWatcher.result();
     VerdictCard::Content content;
     m_onVerdictButtonClicked = [this] { undo(); };
     if (hint.kind == Kind::Move || hint.kind == Kind::NoSolution) {
@@ -350,7 +337,7 @@ void PuzzlePane::copyPuzzleLink()
     const auto link = linkTo(LinkedRun{m_game.puzzle().source, {}}, m_linkBaseUrl);
     if (link)
         QGuiApplication::clipboard()->setText(*link);
-    cancelHintSearch();
+    m_hintSearch.cancel();
     m_ui->verdictCard->showVerdict(
         {VerdictCard::Tone::Note, link ? tr("The link to this puzzle is copied.")
                                        : QString::fromStdString(link.error().message)});

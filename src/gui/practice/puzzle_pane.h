@@ -1,12 +1,10 @@
 #pragma once
 
+#include "gui/base/background_job.h"
 #include "gui/exercise/exercise.h"
 #include "practice/assignment.h"
 #include "practice/puzzle_game.h"
 
-#include <QFutureWatcher>
-
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -60,8 +58,7 @@ private:
     void listPossibleMoves();
     void showSolved();
     void startHintSearch();
-    void showHint();
-    void cancelHintSearch();
+    void showHint(const practice::PuzzleHint &hint);
     void copyPuzzleLink();
 
     std::unique_ptr<Ui::PuzzlePane> m_ui;
@@ -71,10 +68,7 @@ private:
     bool m_offersHints = true;
     QList<QWidget *> m_moveButtons;
     std::function<void()> m_onVerdictButtonClicked;
-    QFutureWatcher<practice::PuzzleHint> m_hintSearchWatcher;
-    /// The flag that cancels the background search for a hint; null while the pane is not waiting
-    /// for such a search.
-    std::shared_ptr<std::atomic<bool>> m_hintSearchCancelFlag;
+    BackgroundJob m_hintSearch;
 };
 
 } // namespace flotilla

@@ -2,7 +2,6 @@
 
 #include "formats/input/run_link.h"
 #include "formats/situation/situation_text.h"
-#include "gui/base/background.h"
 #include "gui/situation/situation_exports.h"
 #include "gui/situation/situation_stage.h"
 #include "practice/kept_work.h"
@@ -69,18 +68,11 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     connect(m_stage, &SituationStage::edited, this, &SituationPane::setConfirmedLogs);
     connect(m_stage, &SituationStage::selectionChanged, this, &SituationPane::showSelection);
     connect(m_exports, &SituationExports::statusReported, this, &SituationPane::showNote);
-    connect(&m_verdictsWatcher, &QFutureWatcherBase::finished, this, [this] {
-        if (m_cancelJudging && m_verdictsWatcher.future().resultCount() > 0) {
-            m_cancelJudging.reset();
-            showVerdicts(m_verdictsWatcher.result());
-        }
-    });
     connectButtons();
 }
 
 SituationPane::~SituationPane()
 {
-    stopJudging();
     if (m_storeTextTimer.isActive())
         KeptWork::instance().store();
     delete m_stage.data();
@@ -204,7 +196,7 @@ void SituationPane::storeText()
 
 void SituationPane::parseAndJudge()
 {
-    stopJudging();
+    m_judging.cancel();
     QString text = m_ui->logsEdit->toPlainText();
     const bool isConfirmed = text.trimmed() == m_confirmedText;
     const bool isLinked = isLink(text);
@@ -243,17 +235,12 @@ void SituationPane::parseAndJudge()
 
 void SituationPane::judgeInBackground()
 {
-    m_cancelJudging = std::make_shared<std::atomic<bool>>(false);
-    m_verdictsWatcher.setFuture(inBackground<situation::Verdicts>([stop = m_cancelJudging,
-                                                                   logs = m_logs](auto &) {
-        return *judge(logs, situation::SearchBudget(situation::kDefaultSearchSteps, stop.get()));
-    }));
-}
-
-void SituationPane::stopJudging()
-{
-    if (const auto stop = std::exchange(m_cancelJudging, nullptr))
-        *stop = true;
+    m_judging.start(
+        [logs = m_logs](const BackgroundJob::CancelFlag &isCancelled) {
+            return *judge(logs,
+                          situation::SearchBudget(situation::kDefaultSearchSteps, &isCancelled));
+        },
+        [this](situation::Verdicts verdicts) { showVerdicts(std::move(verdicts)); });
 }
 
 /// Shows `verdicts` on the stage and in the pane. Without verdicts, shows `fallbackHeadline` and

@@ -1,14 +1,13 @@
 #pragma once
 
 #include "formats/situation/situation_text.h"
+#include "gui/base/background_job.h"
 #include "gui/exercise/exercise.h"
 #include "sim/situation/verdicts.h"
 
-#include <QFutureWatcher>
 #include <QPointer>
 #include <QTimer>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -65,7 +64,6 @@ private:
     void storeText();
     void parseAndJudge();
     void judgeInBackground();
-    void stopJudging();
     void showVerdicts(std::optional<situation::Verdicts> verdicts,
                       const QString &fallbackHeadline = {}, const QString &fallbackDetail = {});
     void showSelection();
@@ -86,10 +84,7 @@ private:
     QString m_confirmedText;
     bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;
-    QFutureWatcher<situation::Verdicts> m_verdictsWatcher;
-    /// Setting this flag cancels the background search for verdicts. Null while the pane is not
-    /// waiting for such a search.
-    std::shared_ptr<std::atomic<bool>> m_cancelJudging;
+    BackgroundJob m_judging; ///< Finds the verdicts that take too long for a keystroke.
 };
 
 } // namespace flotilla

@@ -1,6 +1,5 @@
 #include "gui/panels/why/advice_box.h"
 
-#include "gui/base/background.h"
 #include "gui/widgets/set_up.h"
 #include "gui/widgets/speech.h"
 #include "session/advice_trial.h"
@@ -27,13 +26,7 @@ AdviceBox::AdviceBox(SessionLink *session, QWidget *parent)
     column->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, this, [this] { m_session->actAll(m_offeredActions); });
     connect(session, &SessionLink::checkpointTaken, this, &AdviceBox::startTrial);
-    connect(&m_trial, &QFutureWatcherBase::finished, this, &AdviceBox::showTrialResult);
     hide();
-}
-
-AdviceBox::~AdviceBox()
-{
-    m_trial.cancel();
 }
 
 void AdviceBox::setGoal(const std::optional<AdviceGoal> &wanted, bool isImpossible)
@@ -80,29 +73,26 @@ void AdviceBox::startTrial(const SessionCheckpointPtr &checkpoint)
     if (!m_awaitsCheckpoint || !m_goal || placeOfCheckpoint(*checkpoint) != m_triedPlace)
         return;
     m_awaitsCheckpoint = false;
-    m_trial.setFuture(
-        inBackground<std::optional<Advice>>([checkpoint, wanted = *m_goal](auto &promise) {
-            return findAdvice(*checkpoint, wanted, [&promise] { return promise.isCanceled(); });
-        }));
+    const AdviceGoal wanted = *m_goal;
+    m_trial.start(
+        [checkpoint, wanted](const BackgroundJob::CancelFlag &isCancelled) {
+            return findAdvice(*checkpoint, wanted, [&isCancelled] { return isCancelled.load(); });
+        },
+        [this, wanted](const std::optional<Advice> &advice) { showTrialResult(wanted, advice); });
 }
 
 void AdviceBox::cancelTrial()
 {
     m_awaitsCheckpoint = false;
-    if (!std::exchange(m_triedPlace, std::nullopt))
-        return;
+    m_triedPlace.reset();
     m_trial.cancel();
-    m_trial.setFuture({});
 }
 
-void AdviceBox::showTrialResult()
+void AdviceBox::showTrialResult(const AdviceGoal &wanted, const std::optional<Advice> &advice)
 {
-    if (!m_trial.isFinished() || m_trial.future().resultCount() == 0)
-        return;
-    const std::optional<Advice> advice = m_trial.result();
-    if (!advice)
-        return showAdvice(tr("No short way was found."));
     const Names &names = m_session->shown().timeline.names();
+    if (!advice)
+        return showAdvice(QString::fromStdString(noAdviceWords(wanted, names)));
     showAdvice(QString::fromStdString(adviceWords(*advice, names)), advice->actions);
 }
 

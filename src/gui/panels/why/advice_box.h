@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "explain/why/advice.h"
+#include "gui/base/background_job.h"
 #include "picture/theme.h"
 #include "session/session_link.h"
 
-#include <QFutureWatcher>
 #include <QWidget>
 
 #include <optional>
@@ -27,7 +27,6 @@ class AdviceBox : public QWidget {
 
 public:
     AdviceBox(SessionLink *session, QWidget *parent);
-    ~AdviceBox() override;
 
     /// Sets the goal to give advice for; empty if there is none. `isImpossible` is true if Raft's
     /// rules prove that the outcome which the user has asked about can never happen.
@@ -40,7 +39,7 @@ public:
 private:
     void startTrial(const SessionCheckpointPtr &checkpoint);
     void cancelTrial();
-    void showTrialResult();
+    void showTrialResult(const AdviceGoal &wanted, const std::optional<Advice> &advice);
     void showUntriedRepairs(const AdviceGoal &wanted);
     /// Shows `sentence` and `actions`. Hides the box if `sentence` is empty.
     void showAdvice(const QString &sentence, const Candidate &actions = {});
@@ -55,7 +54,7 @@ private:
     /// The position in the run for which advice is shown or being searched; empty if there is none.
     std::optional<RunPlace> m_triedPlace;
     bool m_awaitsCheckpoint = false;
-    QFutureWatcher<std::optional<Advice>> m_trial;
+    BackgroundJob m_trial;
 };
 
 } // namespace flotilla
