@@ -108,6 +108,8 @@ struct ClientOptions {
     };
     Retry retry = Retry::Twice;
     Duration timeout = kClientPatience;
+    /// True if RaftOptions::clientTimeout does not override `timeout`. No scenario can set this.
+    bool keepsTimeout = false;
 
     /// True if the client searches in rounds, each of which asks every server. A leader also lets
     /// such a client's repeated read keep its place (Raft::keepRoundsOf()).

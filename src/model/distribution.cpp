@@ -58,11 +58,21 @@ std::vector<Duration> histogramEdges(Duration shortest, Duration longest, int ta
                     edges.push_back(edge);
         return edges;
     }
-    std::int64_t step = kMinBarWidthMicros;
-    for (int i = 0; step * targetBarCount < (longest - shortest).micros; ++i)
-        step = i % 3 == 1 ? step * 5 / 2 : step * 2; // The steps grow as 1, 2, 5, 10 and so on.
-    for (std::int64_t at = shortest.micros / step * step; at <= longest.micros + step; at += step)
-        edges.push_back({at});
+    for (const std::int64_t micros :
+         evenBinEdges(shortest.micros, longest.micros, targetBarCount, kMinBarWidthMicros))
+        edges.push_back({micros});
+    return edges;
+}
+
+std::vector<std::int64_t> evenBinEdges(std::int64_t least, std::int64_t most, int targetBarCount,
+                                       std::int64_t minWidth)
+{
+    std::int64_t step = minWidth;
+    for (int i = 0; step * targetBarCount < most - least; ++i)
+        step = i % 3 == 1 ? step * 5 / 2 : step * 2;
+    std::vector<std::int64_t> edges;
+    for (std::int64_t at = least / step * step; at <= most + step; at += step)
+        edges.push_back(at);
     return edges;
 }
 

@@ -3,6 +3,7 @@
 #include "core/types.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <vector>
@@ -12,6 +13,8 @@ namespace flotilla {
 /// The measured durations of several waits, such as the wait for a new leader in each of many runs.
 /// An item is empty if its wait was not seen to end.
 using Samples = std::vector<std::optional<Duration>>;
+/// One count for each of many runs, such as the number of answered commands.
+using CountSamples = std::vector<std::int64_t>;
 
 /// Statistics over the durations that a wait took in many runs.
 class Distribution {
@@ -50,5 +53,9 @@ private:
 /// more, and spans a factor of at least 20.
 [[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
                                                    int targetBarCount);
+/// Returns round edges for bins of equal width that cover the values from `least` to `most`. The
+/// width is `minWidth` times 1, 2, 5, 10 and so on, and aims at `targetBarCount` bins.
+[[nodiscard]] std::vector<std::int64_t> evenBinEdges(std::int64_t least, std::int64_t most,
+                                                     int targetBarCount, std::int64_t minWidth);
 
 } // namespace flotilla

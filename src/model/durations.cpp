@@ -6,48 +6,7 @@
 #include "model/text/phrases.h"
 #include "model/time_text.h"
 
-#include <algorithm>
-#include <array>
-#include <utility>
-#include <vector>
-
 namespace flotilla {
-
-namespace {
-
-/// Returns the client waits that end after `from` and no later than `to`, with or without an
-/// answer. They are read from the timeline's views, because the story does not store every wait. If
-/// a wait's start is not found, it counts from the moment that is current at `from`.
-std::vector<AnsweredClientWait> waitsEndingBetween(const Timeline &timeline, Instant from,
-                                                   Instant to)
-{
-    struct OpenCommand {
-        std::uint64_t op = 0;
-        Instant sent = Instant::never();
-    };
-    std::array<OpenCommand, kMaxClients> commands;
-    std::vector<AnsweredClientWait> waits;
-    const std::uint64_t first = timeline.lastUpTo(from);
-    const auto follow = [&](const Moment &moment, const ClusterView &view) {
-        for (const ClientView &client : view.clients) {
-            OpenCommand &known = commands.at(client.id.clientPlace());
-            const ClientStatus &status = client.status;
-            if (!known.sent.isNever() && (!status.open || status.op != known.op))
-                waits.push_back({std::exchange(known.sent, Instant::never()), moment.at});
-            if (!status.open || status.op == known.op)
-                continue;
-            known = {status.op, moment.at};
-            if (const auto wait = moment.number == first ? waitForAnswer(timeline, first, client.id)
-                                                         : std::nullopt)
-                known.sent = wait->from;
-        }
-        return true;
-    };
-    timeline.forEachView(first, timeline.lastUpTo(to) + 1, follow);
-    return waits;
-}
-
-} // namespace
 
 std::string durationWords(Duration duration, bool isExact)
 {
@@ -144,55 +103,6 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
     const Instant from = timeline.moment(cause).at;
     return Wait{client, cause, from, end,
                 (end ? timeline.moment(*end).at : timeline.frontier()) - from};
-}
-
-OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to)
-{
-    OutageStatistics figures;
-    const RunStory &story = timeline.story();
-    const auto &reigns = story.reigns();
-    for (std::size_t place = 0; place < reigns.size(); ++place) {
-        const Instant begin = std::max(from, reigns[place].from);
-        const Instant end = place + 1 < reigns.size() ? std::min(to, reigns[place + 1].from) : to;
-        if (!reigns[place].isLed() && begin < end) {
-            figures.timeWithoutLeader = figures.timeWithoutLeader + (end - begin);
-            figures.isOutageOngoing = place + 1 == reigns.size() || reigns[place + 1].from > to
-                                      || (end == to && !reigns[place + 1].isLed());
-        }
-    }
-    Duration longestOpenWait;
-    const auto take = [&](const AnsweredClientWait &wait) {
-        if (wait.from >= to)
-            return;
-        const Duration length = std::min(wait.to, to) - wait.from;
-        if (wait.to > to)
-            longestOpenWait = std::max(longestOpenWait, length);
-        if (length > figures.longestClientWait.value_or(Duration{})) {
-            figures.longestClientWait = length;
-            figures.isLongestWaitOngoing = wait.to > to;
-        }
-        figures.mayWaitGetLonger =
-            !figures.isLongestWaitOngoing
-            && mayBecomeLongest(longestOpenWait, figures.longestClientWait.value_or(Duration{}),
-                                figures.isOutageOngoing);
-    };
-    const auto &waits = story.answeredWaits();
-    const auto endsBefore = [from](const AnsweredClientWait &wait) { return wait.to <= from; };
-    const std::size_t earlier = waits.countWhile(endsBefore);
-    for (std::size_t place = earlier; place < waits.size(); ++place)
-        take(waits[place]);
-    take({story.oldestOpenWaitStart(), Instant::never()});
-    if (earlier == 0)
-        return figures;
-    // The story omits waits that end shortly after a longer stored wait; see
-    // AnsweredClientWait::kOmissionWindow. The last stored wait before `from` may have hidden waits
-    // that end after `from`. Read them from the timeline if they could be the longest.
-    const AnsweredClientWait &hiding = waits[earlier - 1];
-    const Instant hiddenUntil = hiding.to + AnsweredClientWait::kOmissionWindow;
-    if (from < hiddenUntil
-        && hiding.to - hiding.from > figures.longestClientWait.value_or(Duration{}))
-        std::ranges::for_each(waitsEndingBetween(timeline, from, hiddenUntil), take);
-    return figures;
 }
 
 } // namespace flotilla

@@ -51,32 +51,4 @@ enum class CommandState { Open, Answered, GivenUp };
 /// not ended, the wait in `timeline` only needs the same start and at least the same length.
 [[nodiscard]] bool containsWait(const Timeline &timeline, const Wait &wait);
 
-/// What a run's outages have cost within a time range.
-struct OutageStatistics {
-    Duration timeWithoutLeader; ///< The total time without a working leader.
-    /// The longest client wait that overlaps the range. It counts from when the command was first
-    /// sent until the answer or the end of the range. A wait may be missed if its start is unknown,
-    /// or if the client has given up. Empty if no wait longer than 0 was found.
-    std::optional<Duration> longestClientWait;
-    bool isLongestWaitOngoing =
-        false; ///< True if the longest wait had not ended by the end of the range.
-    /// True if the range ends in the middle of a time without a working leader.
-    bool isOutageOngoing = false;
-    /// True if the longest wait has ended, but another wait is ongoing at the end of the range and
-    /// may become longer. See mayBecomeLongest().
-    bool mayWaitGetLonger = false;
-
-    bool operator==(const OutageStatistics &) const = default;
-};
-
-/// True if an ongoing wait of length `open` may well become longer than `longest`. This is assumed
-/// if there is no working leader, or if `open` is at least half of `longest`. False if `open` is 0.
-[[nodiscard]] inline bool mayBecomeLongest(Duration open, Duration longest, bool isLeaderless)
-{
-    return open > Duration{} && (isLeaderless || open * 2 >= longest);
-}
-
-/// Returns the outage statistics of `timeline` for the time range from `from` to `to`.
-[[nodiscard]] OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to);
-
 } // namespace flotilla

@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// The values that one figure, such as the time without a leader, had in many runs of one branch.
+/// The values that a time, such as the longest wait of a client, had in many runs of one branch.
 class FigureSamples {
 public:
     /// Adds the value of one run. `isOpen` means that the run ended before the figure was final, so
@@ -21,13 +21,15 @@ private:
     Samples m_lowerBounds;
 };
 
-/// How a figure of a branch compares with its parent's. A shorter time is better.
+/// How a figure of a branch compares with its parent's.
 struct FigureVerdict {
     enum class Trend { Unclear, Better, Worse };
 
     Trend usual = Trend::Unclear;   ///< Judged by the median.
-    Trend badRuns = Trend::Unclear; ///< Judged by the 90th percentile.
+    Trend badRuns = Trend::Unclear; ///< Judged by the worst tenth of the runs.
 
+    /// True if the usual runs or the bad runs have `trend`.
+    [[nodiscard]] bool has(Trend trend) const { return usual == trend || badRuns == trend; }
     bool operator==(const FigureVerdict &) const = default;
 };
 
@@ -36,5 +38,8 @@ struct FigureVerdict {
 /// Unclear unless one interval begins more than 10% above the end of the other. If only a lower
 /// bound is known for a run, the intervals allow for any value at or above that bound.
 [[nodiscard]] FigureVerdict verdictOn(const FigureSamples &branch, const FigureSamples &parent);
+/// Compares counts by the same rule as times. But a higher count is better, so the bad runs are
+/// judged by the 10th percentile.
+[[nodiscard]] FigureVerdict verdictOn(CountSamples branch, CountSamples parent);
 
 } // namespace flotilla

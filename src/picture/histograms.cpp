@@ -15,8 +15,22 @@ namespace {
 /// The height of the labels above and below the bars, in multiples of the font size.
 constexpr qreal kHistogramLabelHeight = 1.5;
 
+QString statisticsTextOf(const CountSamples &sorted)
+{
+    const auto reachedBy = [&sorted](const QString &words, std::size_t perMille) {
+        const std::size_t runs = (sorted.size() * perMille + 999) / 1000;
+        return words.arg(sorted[sorted.size() - runs]).replace(u' ', QChar::Nbsp);
+    };
+    return QStringList{reachedBy(Text::tr("half at least %1"), 500),
+                       reachedBy(Text::tr("9 of 10 at least %1"), 900),
+                       reachedBy(Text::tr("the fewest %1"), 1000)}
+        .join(QStringLiteral(" · "));
+}
+
 QString statisticsTextOf(const Histograms::Row &row)
 {
+    if (!row.counts.empty())
+        return statisticsTextOf(row.counts);
     QStringList figures;
     const auto add = [&figures](const QString &words, std::optional<Duration> length) {
         if (length) // Non-breaking spaces keep each statistic on one line.
@@ -40,22 +54,34 @@ Histograms::Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Them
     : m_rows(std::move(rows)), m_width(width), m_theme(std::move(theme)),
       m_em(m_theme.readingSize()), m_barHeight(barHeight * m_em)
 {
-    std::vector<Duration> ends;
+    std::vector<std::int64_t> ends;
     bool hasNever = false;
-    for (const Row &row : m_rows) {
+    for (Row &row : m_rows) {
+        std::ranges::sort(row.counts);
+        if (!row.counts.empty()) {
+            m_showsCounts = true;
+            ends.insert(ends.end(), {row.counts.front(), row.counts.back()});
+        }
         if (const auto &reached = row.distribution.finishedRuns(); !reached.empty())
-            ends.insert(ends.end(), {reached.front().duration, reached.back().duration});
+            ends.insert(ends.end(),
+                        {reached.front().duration.micros, reached.back().duration.micros});
         if (row.ownRunDuration)
-            ends.push_back(*row.ownRunDuration);
+            ends.push_back(row.ownRunDuration->micros);
         hasNever = hasNever || row.distribution.notReached() > 0;
         m_barBottomYs.push_back(m_rowTops.back() + textHeight(row.title, true)
                                 + textHeight(statisticsTextOf(row), false) + m_barHeight
                                 + m_em * (row.ownRunDuration ? kHistogramLabelHeight : 0.4));
         m_rowTops.push_back(m_barBottomYs.back() + m_em * (kHistogramLabelHeight + 0.7));
     }
-    if (!ends.empty())
-        m_binEdges = histogramEdges(std::ranges::min(ends), std::ranges::max(ends),
-                                    static_cast<int>(width / (m_em * 0.55)));
+    if (!ends.empty()) {
+        const auto [least, most] = std::ranges::minmax(ends);
+        const int bars = static_cast<int>(width / (m_em * 0.55));
+        if (m_showsCounts)
+            m_binEdges = evenBinEdges(least, most, std::max(bars, 1), 1);
+        else
+            for (const Duration edge : histogramEdges({least}, {most}, bars))
+                m_binEdges.push_back(edge.micros);
+    }
     // If some runs never finished, their bar is the last one. An empty column separates it from the
     // bars on the time axis.
     m_barSlotCount = std::max<std::size_t>(m_binEdges.size(), 6) + (hasNever ? 1 : 0);
@@ -70,12 +96,22 @@ qreal Histograms::textHeight(const QString &text, bool isBold) const
         .height();
 }
 
+QString Histograms::edgeWords(std::int64_t edge) const
+{
+    return m_showsCounts ? QString::number(edge) : lengthWords({edge}, true);
+}
+
 std::size_t Histograms::runCountOf(Bar bar) const
 {
-    const Distribution &all = m_rows[bar.row].distribution;
-    if (bar.column + 1 < m_binEdges.size())
-        return all.between(m_binEdges[bar.column], m_binEdges[bar.column + 1]).size();
-    return bar.column + 1 == m_barSlotCount ? all.notReached() : 0;
+    const Row &row = m_rows[bar.row];
+    if (bar.column + 1 >= m_binEdges.size())
+        return bar.column + 1 == m_barSlotCount ? row.distribution.notReached() : 0;
+    const std::int64_t from = m_binEdges[bar.column];
+    const std::int64_t to = m_binEdges[bar.column + 1];
+    if (!m_showsCounts)
+        return row.distribution.between({from}, {to}).size();
+    return static_cast<std::size_t>(std::ranges::lower_bound(row.counts, to)
+                                    - std::ranges::lower_bound(row.counts, from));
 }
 
 QRectF Histograms::barSlotRect(Bar bar) const
@@ -98,8 +134,8 @@ std::optional<std::size_t> Histograms::medianRunOf(Bar bar) const
 {
     if (bar.column + 1 >= m_binEdges.size())
         return std::nullopt;
-    const auto runs =
-        m_rows[bar.row].distribution.between(m_binEdges[bar.column], m_binEdges[bar.column + 1]);
+    const auto runs = m_rows[bar.row].distribution.between({m_binEdges[bar.column]},
+                                                           {m_binEdges[bar.column + 1]});
     return runs[runs.size() / 2].run;
 }
 
@@ -107,10 +143,17 @@ QString Histograms::wordsOf(Bar bar) const
 {
     if (bar.column + 1 >= m_binEdges.size())
         return m_rows[bar.row].unfinishedRunsText;
-    return Text::tr("%1 of %2 runs took %3 to %4")
-        .arg(QString::number(runCountOf(bar)), QString::number(m_rows[bar.row].distribution.runs()),
-             lengthWords(m_binEdges[bar.column], true),
-             lengthWords(m_binEdges[bar.column + 1], true));
+    const Row &row = m_rows[bar.row];
+    const QString runs = QString::number(runCountOf(bar));
+    const std::int64_t from = m_binEdges[bar.column];
+    const std::int64_t to = m_binEdges[bar.column + 1];
+    if (!m_showsCounts)
+        return Text::tr("%1 of %2 runs took %3 to %4")
+            .arg(runs, QString::number(row.distribution.runs()), edgeWords(from), edgeWords(to));
+    const QString all = QString::number(row.counts.size());
+    return to == from + 1 ? Text::tr("%1 of %2 runs had %3").arg(runs, all, edgeWords(from))
+                          : Text::tr("%1 of %2 runs had %3 to %4")
+                                .arg(runs, all, edgeWords(from), edgeWords(to - 1));
 }
 
 QString Histograms::words() const
@@ -145,8 +188,9 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
     const std::optional<Duration> ownRunDuration = m_rows[row].ownRunDuration;
     for (Bar bar{row, 0}; bar.column < m_barSlotCount; ++bar.column) {
         const bool isOnAxis = bar.column + 1 < m_binEdges.size();
-        const bool isOwn = ownRunDuration && isOnAxis && m_binEdges[bar.column] <= *ownRunDuration
-                           && *ownRunDuration < m_binEdges[bar.column + 1];
+        const bool isOwn = ownRunDuration && isOnAxis
+                           && m_binEdges[bar.column] <= ownRunDuration->micros
+                           && ownRunDuration->micros < m_binEdges[bar.column + 1];
         const qreal share = static_cast<qreal>(runCountOf(bar)) / static_cast<qreal>(highest);
         QRectF box = barSlotRect(bar).adjusted(1, 0, -1, 0);
         box.setTop(box.bottom() - std::max(share * m_barHeight, share > 0 ? 2.0 : 0.0));
@@ -171,7 +215,7 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
     }
 }
 
-/// Paints the time axis of a row. A label that would overlap another is left out. Labels are placed
+/// Paints the axis of a row. A label that would overlap another is left out. Labels are placed
 /// from right to left, so the rightmost one, "no end" for unfinished runs, comes first.
 void Histograms::paintAxis(QPainter &painter, std::size_t row) const
 {
@@ -192,19 +236,23 @@ void Histograms::paintAxis(QPainter &painter, std::size_t row) const
     };
     if (std::ranges::any_of(m_rows, [](const Row &any) { return any.distribution.notReached(); }))
         label(barSlotRect({row, m_barSlotCount - 1}).center().x(), Text::tr("no end"));
-    const auto zeros = [](Duration edge) {
+    const auto zeros = [](std::int64_t edge) {
         int count = 0;
-        for (std::int64_t unit = 10; count < 12 && edge.micros % unit == 0; unit *= 10)
+        for (std::int64_t unit = 10; count < 12 && edge % unit == 0; unit *= 10)
             ++count;
         return count;
     };
     const auto roundest = std::ranges::max_element(m_binEdges, {}, zeros) - m_binEdges.begin();
     // The number of columns that one axis label needs.
-    const qreal columns = m_em * 4.2 / barSlotRect({row, 0}).width();
+    const qreal columns = m_em * (m_showsCounts ? 3 : 4.2) / barSlotRect({row, 0}).width();
     const int stride = columns > 10 ? 20 : columns > 5 ? 10 : columns > 2 ? 5 : columns > 1 ? 2 : 1;
-    for (std::size_t column = m_binEdges.size(); column-- > 0;)
+    // A bar that stands for a single count has its label below its middle.
+    const bool labelsBars = m_showsCounts && m_binEdges[1] - m_binEdges[0] == 1;
+    for (std::size_t column = m_binEdges.size() - (labelsBars ? 1 : 0); column-- > 0;) {
+        const QRectF slot = barSlotRect({row, column});
         if ((static_cast<std::ptrdiff_t>(column) - roundest) % stride == 0)
-            label(barSlotRect({row, column}).left(), lengthWords(m_binEdges[column], true));
+            label(labelsBars ? slot.center().x() : slot.left(), edgeWords(m_binEdges[column]));
+    }
 }
 
 } // namespace flotilla

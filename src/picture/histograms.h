@@ -13,18 +13,22 @@ class QPainter;
 
 namespace flotilla {
 
-/// Draws histograms of durations, one below the other, on a common time axis.
+/// Draws histograms one below the other, on a common axis. All rows show durations, or all show
+/// counts.
 class Histograms {
 public:
     struct Row {
         QString title;
-        Distribution distribution;
+        Distribution distribution = Distribution();
         /// The text that says in how many runs the measured wait never ended.
         QString unfinishedRunsText = {};
         /// The duration to mark as "your run"; empty for no mark.
         std::optional<Duration> ownRunDuration = {};
         /// If true, the statistics show the 90th percentile ("9 of 10") instead of the 99th.
         bool showsNineOfTen = false;
+        /// If not empty, the row shows these counts instead of `distribution`. Its statistics take
+        /// the lowest counts for the worst.
+        CountSamples counts = {};
     };
     /// Identifies one bar. If the measured wait never ended in some runs, an extra column right of
     /// the time axis counts those runs.
@@ -42,14 +46,15 @@ public:
     /// Returns the bar whose column contains `point`. Returns nothing if `point` is outside all
     /// columns, or if that bar has no runs.
     [[nodiscard]] std::optional<Bar> barAt(QPointF point) const;
-    /// Returns the index of the median run in a non-empty bar, or nothing for the bar of unfinished
-    /// runs.
+    /// Returns the index of the median run in a non-empty bar of durations, or nothing for the bar
+    /// of unfinished runs.
     [[nodiscard]] std::optional<std::size_t> medianRunOf(Bar bar) const;
     [[nodiscard]] QString wordsOf(Bar bar) const;
     /// Returns the title and the statistics of each row as plain text.
     [[nodiscard]] QString words() const;
 
 private:
+    [[nodiscard]] QString edgeWords(std::int64_t edge) const;
     [[nodiscard]] std::size_t runCountOf(Bar bar) const;
     [[nodiscard]] QRectF barSlotRect(Bar bar) const;
     [[nodiscard]] qreal textHeight(const QString &text, bool isBold) const;
@@ -61,7 +66,8 @@ private:
     Theme m_theme;
     qreal m_em;
     qreal m_barHeight;
-    std::vector<Duration> m_binEdges;
+    bool m_showsCounts = false;
+    std::vector<std::int64_t> m_binEdges; ///< CountSamples, or durations in microseconds.
     std::size_t m_barSlotCount = 0;
     /// The y coordinate of each row's top, followed by the bottom of the last row.
     std::vector<qreal> m_rowTops{0};

@@ -18,7 +18,7 @@ namespace {
 
 /// Tries to translate the client ids in `action` from the parent branch to the live branch. The ids
 /// can differ if one branch has added a client. Returns nothing if the result would not name the
-/// same servers and clients. Ids in a message filter (Match) are neither translated nor checked.
+/// same servers and clients. Ids in a message filter (Match) are translated, but not checked.
 std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
                                           const Names &inParent)
 {
@@ -36,6 +36,10 @@ std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &a
             if constexpr (requires { one.from; }) {
                 translate(one.from);
                 translate(one.to);
+            }
+            if constexpr (requires { one.match; }) {
+                std::ranges::for_each(one.match.from, translate);
+                std::ranges::for_each(one.match.to, translate);
             }
             if constexpr (requires { one.groups; })
                 for (auto &group : one.groups)
@@ -143,14 +147,19 @@ void ActionRepeater::prepareActions()
 
 bool ActionRepeater::playNext(Engine &engine)
 {
-    advanceMemberChanges(engine);
-    if (replayNextStep(engine, m_pendingActions, m_endTime, [&](const RecordedAction &done) {
-            repeat(engine, m_actionIndexesInParent[static_cast<std::size_t>(
-                               &done - m_actionsToRepeat.data())]);
-        }))
+    if (playNextUpTo(engine, m_endTime))
         return true;
     finish(engine);
     return false;
+}
+
+bool ActionRepeater::playNextUpTo(Engine &engine, Instant until)
+{
+    advanceMemberChanges(engine);
+    return replayNextStep(engine, m_pendingActions, until, [&](const RecordedAction &done) {
+        repeat(engine,
+               m_actionIndexesInParent[static_cast<std::size_t>(&done - m_actionsToRepeat.data())]);
+    });
 }
 
 void ActionRepeater::repeat(Engine &engine, std::size_t number)

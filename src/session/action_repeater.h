@@ -37,6 +37,10 @@ public:
     /// action. Returns false when the Repeat is complete, or if the engine cannot advance. The
     /// Repeat runs to the end time of the parent or of the branch, whichever is later.
     bool playNext(Engine &engine);
+    /// Works like playNext(), but handles only the events before `until`, and the actions up to
+    /// that time. Returns false if none is left; the time is `until` then, and the Repeat is not
+    /// complete. `until` must not be later than the end of the Repeat.
+    bool playNextUpTo(Engine &engine, Instant until);
     [[nodiscard]] const RepeatReport &report() const { return m_report; }
     /// Returns the driver, which tracks the membership changes that are not committed yet.
     [[nodiscard]] const Driver &driver() const { return m_driver; }

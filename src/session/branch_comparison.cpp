@@ -1,12 +1,14 @@
 #include "session/branch_comparison.h"
 
-#include "model/branch_point.h"
+#include "core/hash.h"
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
 #include "session/action_repeater.h"
+#include "session/branch_diff.h"
 #include "session/session_checkpoint.h"
 #include "sim/exhaustive/crew.h"
 #include "sim/pure_engine.h"
+#include "sim/random/steady_client.h"
 
 #include <algorithm>
 
@@ -50,15 +52,21 @@ NodeSet leadersAt(Instant at, const Timeline &timeline)
     return leaders;
 }
 
-/// The actions of one branch after the parting.
+/// True if `action` cuts, heals or changes a link between a client and a server.
+bool changesClientLink(const Action &action)
+{
+    return (std::holds_alternative<act::SetLink>(action)
+            || std::holds_alternative<act::NetLink>(action)
+            || std::holds_alternative<act::Partition>(action))
+           && std::ranges::any_of(namedIn(action), &NodeId::isClient);
+}
+
+/// The actions of one branch after the parting, without its commands.
 struct LaterActions {
-    /// The times and texts of the client commands. The text of an external client's command omits
-    /// the receiving server, because ActionRepeater may redirect it to the branch's leader.
-    std::multiset<TimedLine> commands;
-    std::vector<BranchComparison::ComparedAction> others;
-    /// For each of `others`, a key that is equal for the same action in another branch.
+    std::vector<BranchComparison::ComparedAction> compared;
+    /// For each of `compared`, a key that is equal for the same action in another branch.
     std::vector<TimedLine> keys;
-    bool hasExternalCommands = false;
+    std::multiset<TimedLine> onClientLinks;
 };
 
 /// Returns a key for comparing `done` across branches if it is a step of a membership change: a new
@@ -91,17 +99,16 @@ LaterActions laterActionsOf(const BackendCheckpoint &end, std::size_t first)
         if (std::holds_alternative<act::Reseed>(done.action) || targetsSingleMessages(done.action))
             continue;
         const ActionKind kind = kindOf(done.action);
-        const Command *external = externalCommandOf(done.action);
-        const TimedLine line{done.at, external != nullptr ? external->text
-                                                          : actionText(done.action, state.names)};
-        later.hasExternalCommands = later.hasExternalCommands || external != nullptr;
-        if (kind == ActionKind::Command) {
-            later.commands.insert(line);
-        } else if (const auto key = memberChangeKeyOf(done, end.timeline)) {
-            later.others.push_back({line});
+        if (kind == ActionKind::Command)
+            continue;
+        const TimedLine line{done.at, actionText(done.action, state.names)};
+        if (changesClientLink(done.action))
+            later.onClientLinks.insert(line);
+        if (const auto key = memberChangeKeyOf(done, end.timeline)) {
+            later.compared.push_back({line});
             later.keys.emplace_back(Instant::never(), *key);
         } else {
-            later.others.push_back(
+            later.compared.push_back(
                 {line, kind, false, hitsOneOf(done, leadersAt(done.at, end.timeline))});
             later.keys.push_back(line);
         }
@@ -112,93 +119,108 @@ LaterActions laterActionsOf(const BackendCheckpoint &end, std::size_t first)
 void markSharedActions(LaterActions &own, const LaterActions &other)
 {
     std::multiset<TimedLine> unmatched(other.keys.begin(), other.keys.end());
-    for (std::size_t i = 0; i < own.others.size(); ++i)
-        own.others[i].isShared = !unmatched.extract(own.keys[i]).empty();
+    for (std::size_t i = 0; i < own.compared.size(); ++i)
+        own.compared[i].isShared = !unmatched.extract(own.keys[i]).empty();
 }
 
-/// Collects the statistics of one rerun for BranchTrials. Call observe() after each event and each
-/// action.
-class RerunMeter {
+/// Returns the clients' timeout in `state`. If the clients differ, returns their longest.
+Duration clientTimeoutIn(const EngineState &state)
+{
+    std::optional<Duration> longest;
+    for (std::size_t place = 0; place < state.clients.size(); ++place)
+        if (!state.isOutside.test(place))
+            longest = std::max(longest.value_or(Duration{}), state.clientOptions.at(place).timeout);
+    return state.setup.options.clientTimeout.value_or(longest.value_or(kClientPatience));
+}
+
+/// Returns the times at which the clients' timeout changes between the states `start` and `end`,
+/// each with the new value. A change that is taken back at once is left out.
+std::map<Instant, Duration> clientTimeoutChanges(const EngineState &start, const EngineState &end)
+{
+    std::map<Instant, Duration> settings;
+    for (std::size_t i = start.recording.size(); i < end.recording.size(); ++i)
+        if (const auto *set = std::get_if<act::Set>(&end.recording[i].action);
+            set != nullptr && set->change.clientTimeout)
+            settings[end.recording[i].at] = *set->change.clientTimeout;
+    std::map<Instant, Duration> changes;
+    Duration current = clientTimeoutIn(start);
+    for (const auto &[at, timeout] : settings)
+        if (std::exchange(current, timeout) != timeout)
+            changes.emplace(at, timeout);
+    return changes;
+}
+
+/// Finds the faults of one rerun that are aimed at the working leader. Call observe() after each
+/// event and each action.
+class LeaderHitFinder {
 public:
-    RerunMeter(const Engine &engine, const std::vector<Instant> &waitingSince)
-        : m_seenAt(engine.now()), m_seenActions(engine.recording().size()),
-          m_earlierViolations(engine.violations().size())
+    explicit LeaderHitFinder(const Engine &engine)
+        : m_engine(engine), m_seenAt(engine.now()), m_seenActions(engine.recording().size())
     {
-        for (const ClientView &client : engine.clients())
-            m_commands.push_back({client.status.op, waitingSince[client.id.clientPlace()]});
-        observe(engine);
+        observe();
     }
 
-    void observe(const Engine &engine)
+    void observe()
     {
-        if (engine.now() > m_seenAt)
+        if (std::exchange(m_seenAt, m_engine.now()) < m_engine.now())
             m_leadersOfInstant = m_leader;
-        if (m_leader.empty())
-            m_timeWithoutLeader = m_timeWithoutLeader + (engine.now() - m_seenAt);
-        m_seenAt = engine.now();
-        for (; m_seenActions < engine.recording().size(); ++m_seenActions)
-            if (const RecordedAction &done = engine.recording()[m_seenActions];
+        for (; m_seenActions < m_engine.recording().size(); ++m_seenActions)
+            if (const RecordedAction &done = m_engine.recording()[m_seenActions];
                 hitsOneOf(done, m_leadersOfInstant))
-                m_leaderHits.emplace(done.at, actionText(done.action, engine.names()));
+                m_hits.emplace(done.at, actionText(done.action, m_engine.names()));
         const ServerView *leader =
-            workingLeaderAmong(engine.servers(), engine.links(), engine.options());
+            workingLeaderAmong(m_engine.servers(), m_engine.links(), m_engine.options());
         m_leader = leader != nullptr ? only(leader->id) : NodeSet();
         m_leadersOfInstant = m_leadersOfInstant | m_leader;
-        m_hasViolation = engine.violations().size() > m_earlierViolations;
-        observeClients(engine);
     }
 
-    void addTo(BranchTrials &trials) const
-    {
-        Duration openWait;
-        for (const OpenCommand &command : m_commands)
-            if (!command.sent.isNever())
-                openWait = std::max(openWait, m_seenAt - command.sent);
-        const bool isLeaderless = m_leader.empty();
-        ++trials.runs;
-        trials.timeWithoutLeader.add(m_timeWithoutLeader, isLeaderless);
-        trials.longestWait.add(std::max(m_longestWait, openWait),
-                               mayBecomeLongest(openWait, m_longestWait, isLeaderless));
-        trials.violatedRuns += m_hasViolation ? 1 : 0;
-        for (const TimedLine &fault : m_leaderHits)
-            ++trials.leaderHits[fault];
-    }
+    [[nodiscard]] const std::set<TimedLine> &hits() const { return m_hits; }
 
 private:
-    struct OpenCommand {
-        std::uint64_t op = 0;
-        /// When the client first sent the command; never() if no command is being timed.
-        Instant sent = Instant::never();
-    };
-
-    void observeClients(const Engine &engine)
-    {
-        m_commands.resize(engine.clients().size());
-        for (const ClientView &client : engine.clients()) {
-            OpenCommand &known = m_commands[client.id.clientPlace()];
-            const ClientStatus &status = client.status;
-            if (!known.sent.isNever() && (!status.open || status.op != known.op))
-                m_longestWait =
-                    std::max(m_longestWait, m_seenAt - std::exchange(known.sent, Instant::never()));
-            if (status.open && status.op != known.op && !engine.isOutside(client.id))
-                known = {status.op, m_seenAt};
-        }
-    }
-
+    const Engine &m_engine;
     Instant m_seenAt;
     std::size_t m_seenActions;
-    std::size_t m_earlierViolations;
     NodeSet m_leader; ///< Holds the working leader; empty if there is none.
     /// Every server that was the working leader at some moment with the time m_seenAt. Several
     /// events can share that time, so this may include a leader that has just crashed.
     NodeSet m_leadersOfInstant;
-    std::vector<OpenCommand> m_commands; ///< Indexed like the clients.
-    Duration m_timeWithoutLeader;
-    /// The longest wait of a client for a reply, among the waits that have ended.
-    Duration m_longestWait;
-    std::set<TimedLine> m_leaderHits;
-    bool m_hasViolation = false;
+    std::set<TimedLine> m_hits;
 };
+
+/// What one rerun has shown.
+struct RerunOutcome {
+    Duration longestAnsweredWait;
+    Duration openWait; ///< The steady client's wait that had not ended with the run, or 0.
+    std::int64_t answeredCommands = 0;
+    bool hasViolation = false;
+    std::set<TimedLine> leaderHits;
+    RepeatReport report;
+};
+
+/// Plays the actions of `repeater` in `engine` until `end`, while `client` sends its commands. At
+/// the same time, the actions come first.
+RerunOutcome playWithSteadyClient(Engine &engine, ActionRepeater &repeater, SteadyClient &client,
+                                  Instant end, const Reruns::StopPredicate &isStopped)
+{
+    const std::size_t earlierViolations = engine.violations().size();
+    LeaderHitFinder hitFinder(engine);
+    engine.setWatcher([&] {
+        client.observe();
+        hitFinder.observe();
+    });
+    for (bool goesOn = true; goesOn && !(isStopped && isStopped());) {
+        const Instant due = client.nextSendTime();
+        goesOn = due < end ? repeater.playNextUpTo(engine, due) || client.send()
+                           : repeater.playNext(engine);
+    }
+    engine.setWatcher({});
+    return {.longestAnsweredWait = client.longestAnsweredWait(),
+            .openWait = client.openWait(),
+            .answeredCommands = client.answeredCount(),
+            .hasViolation = engine.violations().size() > earlierViolations,
+            .leaderHits = hitFinder.hits(),
+            .report = repeater.report()};
+}
 
 void addSkippedActions(const RepeatReport &report, BranchTrials &trials)
 {
@@ -211,38 +233,62 @@ void addSkippedActions(const RepeatReport &report, BranchTrials &trials)
         ++trials.refusals[action];
 }
 
+void addOutcome(const RerunOutcome &outcome, BranchTrials &trials)
+{
+    ++trials.runs;
+    trials.longestWait.add(std::max(outcome.longestAnsweredWait, outcome.openWait),
+                           outcome.openWait > outcome.longestAnsweredWait);
+    trials.answeredCommands.push_back(outcome.answeredCommands);
+    trials.violatedRuns += outcome.hasViolation ? 1 : 0;
+    for (const TimedLine &fault : outcome.leaderHits)
+        ++trials.leaderHits[fault];
+    addSkippedActions(outcome.report, trials);
+}
+
 } // namespace
 
 BranchComparison::BranchComparison(SessionCheckpointPtr start, BackendCheckpointPtr parent,
-                                   BackendCheckpointPtr branch)
+                                   BackendCheckpointPtr branch, bool canRepeatMore)
     : m_start(std::move(start)), m_parent(std::move(parent)), m_branch(std::move(branch)),
-      m_to(std::max(m_parent->engine->state.now, m_branch->engine->state.now))
+      m_to(std::max(m_parent->engine->state.now, m_branch->engine->state.now)),
+      m_canRepeatMore(canRepeatMore)
 {
     const EngineState &state = m_start->backend->engine->state;
     LaterActions parents = laterActionsOf(*m_parent, state.recording.size());
     LaterActions own = laterActionsOf(*m_branch, state.recording.size());
     markSharedActions(parents, own);
     markSharedActions(own, parents);
-    m_parentActions = std::move(parents.others);
-    m_branchActions = std::move(own.others);
-    m_hasSameCommands = parents.commands == own.commands;
-    m_hasExternalCommands = parents.hasExternalCommands || own.hasExternalCommands;
+    m_parentActions = std::move(parents.compared);
+    m_branchActions = std::move(own.compared);
+    m_differsInClientLink = parents.onClientLinks != own.onClientLinks;
+    if (clientTimeoutChanges(state, m_parent->engine->state)
+        != clientTimeoutChanges(state, m_branch->engine->state))
+        m_sharedTimeout = clientTimeoutIn(state);
+    const std::size_t sharedRows = state.ledger.size();
+    m_parentOnlyCommands = flotilla::commandsCommittedOnlyIn(*m_parent, *m_branch, sharedRows);
+    m_branchOnlyCommands = flotilla::commandsCommittedOnlyIn(*m_branch, *m_parent, sharedRows);
+}
 
-    const Timeline &timeline = m_branch->timeline;
-    const std::uint64_t moment =
-        pointOf(timeline, m_branch->engine->state.recording.size(), state.place()).moment;
-    for (const ClientView &client : state.clients) {
-        const bool waits = client.status.open && !state.isOutside.test(client.id.clientPlace());
-        const auto wait = waits ? waitForAnswer(timeline, moment, client.id) : std::nullopt;
-        m_waitingSince.push_back(wait ? wait->from : waits ? state.now : Instant::never());
-    }
+Instant BranchComparison::endOf(Side side) const
+{
+    return (side == Side::Parent ? m_parent : m_branch)->engine->state.now;
+}
+
+bool BranchComparison::hasRoomForSteadyClient() const
+{
+    return m_parent->engine->state.clients.size() < kMaxClients
+           && m_branch->engine->state.clients.size() < kMaxClients;
 }
 
 void BranchComparison::play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
                             const Reruns::StopPredicate &isStopped) const
 {
     const EngineCheckpoint &start = *m_start->backend->engine;
-    std::vector<std::optional<std::pair<RerunMeter, RepeatReport>>> results(count);
+    // The hashes depend on all commands of the two branches, so none of them can use this name.
+    const std::string steadyName =
+        "steady"
+        + std::to_string(combine(m_parent->engine->state.runHash, m_branch->engine->state.runHash));
+    std::vector<std::optional<RerunOutcome>> outcomes(count);
     search::Crew(0).run(count, [&](std::size_t i) {
         if (isStopped && isStopped())
             return;
@@ -252,19 +298,12 @@ void BranchComparison::play(Side side, std::size_t first, std::size_t count, Bra
         reseedForRerun(engine, start.state, first + i);
         ActionRepeater repeater(side == Side::Parent ? m_parent : m_branch, start.state.place(),
                                 m_to, m_start->driver);
-        RerunMeter meter(engine, m_waitingSince);
-        for (bool goesOn = true; goesOn && !(isStopped && isStopped());) {
-            goesOn = repeater.playNext(engine);
-            meter.observe(engine);
-        }
-        results[i].emplace(std::move(meter), repeater.report());
+        SteadyClient client(engine, steadyName, m_sharedTimeout);
+        outcomes[i] = playWithSteadyClient(engine, repeater, client, m_to, isStopped);
     });
-    for (const auto &result : results) {
-        if (!result)
-            continue;
-        result->first.addTo(trials);
-        addSkippedActions(result->second, trials);
-    }
+    for (const std::optional<RerunOutcome> &outcome : outcomes)
+        if (outcome)
+            addOutcome(*outcome, trials);
 }
 
 } // namespace flotilla

@@ -6,6 +6,7 @@
 #include "sim/random/reruns.h"
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -21,11 +22,13 @@ using TimedLine = std::pair<Instant, std::string>;
 /// What the reruns of one branch have shown.
 struct BranchTrials {
     std::size_t runs = 0;
-    FigureSamples timeWithoutLeader;
-    /// For each run, the longest wait of a built-in client for a reply. External clients are left
-    /// out, because they do not retry in a rerun.
+    /// For each run, the longest wait of the steady client. It is open if the wait that had not
+    /// ended with the run was the longest.
     FigureSamples longestWait;
-    std::size_t violatedRuns = 0; ///< The runs with a new safety violation.
+    CountSamples
+        answeredCommands; ///< For each run, the steady client's commands that got an answer.
+    /// The runs with a new safety violation, which may concern the steady client's commands.
+    std::size_t violatedRuns = 0;
     /// For each fault, the number of runs in which it was aimed at the working leader. The text in
     /// the key is the action in the scenario language.
     std::map<TimedLine, std::size_t> leaderHits;
@@ -37,7 +40,8 @@ struct BranchTrials {
 };
 
 /// Compares a branch with its parent over many runs. Both are played from the place where they part
-/// to the later of their ends, each with its own actions, and under the same seeds.
+/// to the later of their ends, each with its own actions, and under the same seeds. A
+/// SteadyClient works in each run, and supplies the figures.
 ///
 /// The object is immutable, so any thread may use it.
 class BranchComparison {
@@ -55,8 +59,9 @@ public:
     };
 
     /// `start` is the state at the parting. `parent` and `branch` are the ends of the two branches.
+    /// `canRepeatMore` is the value for canRepeatMore().
     BranchComparison(SessionCheckpointPtr start, std::shared_ptr<const BackendCheckpoint> parent,
-                     std::shared_ptr<const BackendCheckpoint> branch);
+                     std::shared_ptr<const BackendCheckpoint> branch, bool canRepeatMore = false);
 
     [[nodiscard]] Instant from() const { return placeOfCheckpoint(*m_start).at; }
     [[nodiscard]] Instant to() const { return m_to; }
@@ -64,13 +69,26 @@ public:
     {
         return side == Side::Parent ? m_parentActions : m_branchActions;
     }
-    /// True if both sides send the same commands at the same times. Otherwise their longest waits
-    /// are not comparable.
-    [[nodiscard]] bool hasSameCommands() const { return m_hasSameCommands; }
-    [[nodiscard]] bool hasExternalCommands() const { return m_hasExternalCommands; }
+    /// Returns the time up to which the user's own run of `side` has come.
+    [[nodiscard]] Instant endOf(Side side) const;
+    /// Returns the commands that the user's own run of `side` has committed, and that of the other
+    /// side has not. Reads are left out.
+    [[nodiscard]] const std::vector<std::string> &commandsCommittedOnlyIn(Side side) const
+    {
+        return side == Side::Parent ? m_parentOnlyCommands : m_branchOnlyCommands;
+    }
+    /// True if a Repeat would add at least one of the parent's later actions to the branch.
+    [[nodiscard]] bool canRepeatMore() const { return m_canRepeatMore; }
+    /// True if an action on a link of a client is on only one side. The steady client has links of
+    /// its own, so it cannot feel that difference.
+    [[nodiscard]] bool differsInClientLink() const { return m_differsInClientLink; }
+    /// True if the sides differ in the clients' timeout. The steady client then uses each side's.
+    [[nodiscard]] bool differsInClientTimeout() const { return m_sharedTimeout.has_value(); }
+    /// False if a side has kMaxClients clients, so that the steady client cannot be added.
+    [[nodiscard]] bool hasRoomForSteadyClient() const;
 
     /// Plays `count` reruns of `side` on all cores, and adds them to `trials`. Their numbers, which
-    /// select their seeds, begin with `first`.
+    /// select their seeds, begin with `first`. Requires hasRoomForSteadyClient().
     void play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
               const Reruns::StopPredicate &isStopped = {}) const;
 
@@ -81,11 +99,12 @@ private:
     Instant m_to;
     std::vector<ComparedAction> m_parentActions;
     std::vector<ComparedAction> m_branchActions;
-    /// For each client, the time at which it first sent the command that is unanswered at the
-    /// parting. It is never() for an external client, and for a client without such a command.
-    std::vector<Instant> m_waitingSince;
-    bool m_hasSameCommands = false;
-    bool m_hasExternalCommands = false;
+    std::vector<std::string> m_parentOnlyCommands;
+    std::vector<std::string> m_branchOnlyCommands;
+    /// The clients' timeout at the parting if the sides differ in it later; otherwise empty.
+    std::optional<Duration> m_sharedTimeout;
+    bool m_canRepeatMore;
+    bool m_differsInClientLink = false;
 };
 
 } // namespace flotilla

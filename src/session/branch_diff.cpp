@@ -1,5 +1,6 @@
 #include "session/branch_diff.h"
 
+#include "core/key_value.h"
 #include "session/backend/backend.h"
 #include "session/branch_course.h"
 
@@ -35,7 +36,35 @@ bool eraseFirstOf(Container &all, const typename Container::key_type &key)
     return true;
 }
 
+/// Returns the texts of the commands other than reads in the ledger of `end`, from row `first` on.
+std::vector<std::string> committedWritesOf(const BackendCheckpoint &end, std::size_t first)
+{
+    std::vector<std::string> texts;
+    std::set<std::pair<std::string, std::uint64_t>> seen;
+    for (std::size_t place = first; place < end.engine->state.ledger.size(); ++place) {
+        const Entry entry = end.timeline.ledgerRow(static_cast<std::uint32_t>(place)).entry;
+        if (!isUnseenCommand(entry, seen))
+            continue;
+        if (const auto call = callIn(entry.value()); !call || call->kind != Call::Kind::Get)
+            texts.emplace_back(entry.value());
+    }
+    return texts;
+}
+
 } // namespace
+
+std::vector<std::string> commandsCommittedOnlyIn(const BackendCheckpoint &one,
+                                                 const BackendCheckpoint &other,
+                                                 std::size_t sharedRows)
+{
+    const std::vector<std::string> theirs = committedWritesOf(other, sharedRows);
+    std::multiset<std::string> unmatched(theirs.begin(), theirs.end());
+    std::vector<std::string> own;
+    for (std::string &text : committedWritesOf(one, sharedRows))
+        if (!eraseFirstOf(unmatched, text))
+            own.push_back(std::move(text));
+    return own;
+}
 
 BranchDiff::BranchDiff(const BackendCheckpoint &left, const Engine &live)
 {

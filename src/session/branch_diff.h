@@ -54,4 +54,11 @@ private:
     std::uint32_t m_ledgerRowsRead = 0;
 };
 
+/// Returns the texts of the commands that the branch `one` has committed and the branch `other` has
+/// not, in the order of their commits. Reads are left out, because they need not enter the log.
+/// The first `sharedRows` rows of the two ledgers must be equal.
+[[nodiscard]] std::vector<std::string> commandsCommittedOnlyIn(const BackendCheckpoint &one,
+                                                               const BackendCheckpoint &other,
+                                                               std::size_t sharedRows);
+
 } // namespace flotilla

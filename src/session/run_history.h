@@ -111,6 +111,10 @@ private:
     /// Returns the point at which the branch `child` forked from the live branch, and the work that
     /// only `child` has.
     [[nodiscard]] BranchArrival arrivalFromChildBranch(int child, const Engine &live) const;
+    /// True if a Repeat would apply at least one action. `diff` compares the current branch with
+    /// its parent.
+    [[nodiscard]] bool canRepeatAnAction(const BranchDiff &diff, Backend &backend,
+                                         const Driver &driver) const;
     void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
     std::vector<UserAction> m_undoableActions;

@@ -3,6 +3,7 @@
 
 #include "session/action_repeater.h"
 #include "session/run_history.h"
+#include "sim/pure_engine.h"
 
 #include <algorithm>
 
@@ -51,18 +52,36 @@ BranchArrival RunHistory::arrivalFromChildBranch(int child, const Engine &live) 
     return {pointOf(live.timeline(), live.recording().size(), began), diff.leftBehind()};
 }
 
+bool RunHistory::canRepeatAnAction(const BranchDiff &diff, Backend &backend,
+                                   const Driver &driver) const
+{
+    const Engine &live = *backend.engine();
+    const RunPlace start = placeAfterLastAction(live);
+    if (!diff.hasMissingActionFrom(start.at))
+        return false;
+    const auto from = stateAt(start, backend, driver);
+    if (!from)
+        return false;
+    ActionRepeater repeater(parentEndCheckpoint(), diff, currentBranch(), live, from->driver);
+    PureEngine simulation(*from->backend->engine);
+    for (bool goesOn = simulation.start().ok(); goesOn && repeater.report().repeatedCount == 0;)
+        goesOn = repeater.playNext(simulation);
+    return repeater.report().repeatedCount > 0;
+}
+
 Result<BranchComparisonPtr> RunHistory::comparisonWithParent(Backend &backend,
                                                              const Driver &driver) const
 {
     const BackendCheckpointPtr parent = parentEndCheckpoint();
     const Engine &live = *backend.engine();
-    auto start = stateAt(beginningOfChild(currentBranch(), BranchDiff(*parent, live), live),
-                         backend, driver);
+    const BranchDiff diff(*parent, live);
+    auto start = stateAt(beginningOfChild(currentBranch(), diff, live), backend, driver);
     const auto end = start ? backend.checkpoint({}) : start.error();
     if (!end)
         return end.error();
     return std::make_shared<const BranchComparison>(
-        std::make_shared<const SessionCheckpoint>(*std::move(start)), parent, *end);
+        std::make_shared<const SessionCheckpoint>(*std::move(start)), parent, *end,
+        canRepeatAnAction(diff, backend, driver));
 }
 
 bool RunHistory::hasOwnSettingAmong(std::size_t actionCount, const Engine &live) const

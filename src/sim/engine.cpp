@@ -158,7 +158,8 @@ EndpointStart Engine::clientStart(NodeId id) const
 {
     const ClientView &client = m_run.clients[id.clientPlace()];
     ClientOptions options = clientOptionsOf(id);
-    options.timeout = m_run.setup.options.clientTimeout.value_or(options.timeout);
+    if (!options.keepsTimeout)
+        options.timeout = m_run.setup.options.clientTimeout.value_or(options.timeout);
     return {id,
             m_run.now,
             Duration{},

@@ -267,8 +267,9 @@ Result<Done> Engine::apply(const act::Set &set)
     }
     if (const auto timeout = set.change.clientTimeout)
         for (const ClientView &client : m_run.clients)
-            if (auto done = input(client.id, SetClientTimeout{*timeout}); !done)
-                return done;
+            if (!clientOptionsOf(client.id).keepsTimeout)
+                if (auto done = input(client.id, SetClientTimeout{*timeout}); !done)
+                    return done;
     return Done{};
 }
 

@@ -101,34 +101,6 @@ private Q_SLOTS:
         QVERIFY(view().servers[0].up);
     }
 
-    void aRowHasTheFiguresOfItsOwnBranch()
-    {
-        const auto figures = [this](int id) {
-            return row(id).data(BranchesModel::FiguresRole).toStringList();
-        };
-        const auto words = [](Instant end) {
-            return QString::fromStdString(durationWords(end - Instant{}));
-        };
-        const Instant parentEnd = view().now; // Its leader has just been elected.
-        QTRY_COMPARE(figures(1), QStringList({QStringLiteral("No leader: ") + words(parentEnd),
-                                              QStringLiteral("Longest wait: none")}));
-        runTo(CommandId::RunToCommit);
-        const Instant commonEnd = view().now;
-        action(CommandId::ToBeginning)->trigger();
-        for (const std::size_t place : {0U, 1U, 2U}) {
-            m_window->selection().choose(Names::serverId(place));
-            action(CommandId::ToggleServer)->trigger();
-            QTRY_VERIFY(!view().servers[place].up);
-        }
-        QTRY_VERIFY(row(2).isValid());
-        QCOMPARE(figures(2), QStringList()); // No time has passed in the branch.
-        while (view().now <= commonEnd)
-            runTo(CommandId::RunToElection);
-        QTRY_COMPARE(figures(2),
-                     QStringList({QStringLiteral("No leader: over ") + words(view().now),
-                                  QStringLiteral("Longest wait: none")}));
-    }
-
     /// No event is handled between the actions, so the window still shows the first branch.
     void actionsThatOutrunANewBranchJoinIt_data()
     {

@@ -184,8 +184,9 @@ private:
     {
         const std::uint64_t hash = m_user->live().runHash;
         m_user->command(CommandId::CompareBranch);
-        QTRY_VERIFY(m_user->textOf("comparisonTitle")
-                        .contains(QRegularExpression(QStringLiteral("^[1-9]"))));
+        QTRY_VERIFY(
+            m_user->textOf("comparisonTitle").contains(QRegularExpression(QStringLiteral("^[1-9]")))
+            || m_user->textOf("comparisonVerdict").contains(u"no time has passed"));
         QVERIFY(!m_user->textOf("comparisonDifferences").isEmpty());
         QVERIFY(m_user->pressButton(QStringLiteral("Close")));
         QCOMPARE(m_user->live().runHash, hash);

@@ -12,9 +12,11 @@ using namespace flotilla;
 namespace {
 
 /// S3 is the first leader of this run.
-RunRecord recordOfFive(const QByteArray &lines)
+constexpr const char *kFiveServers = "cluster 5 seed=12\nclient C1\n";
+
+RunRecord recordOfLines(const QByteArray &lines)
 {
-    const auto script = parseScript(QStringLiteral("t"), "cluster 5 seed=12\nclient C1\n" + lines);
+    const auto script = parseScript(QStringLiteral("t"), lines);
     if (!script)
         qFatal("%s", script.error().message.c_str());
     return *recordOf(*script);
@@ -22,9 +24,12 @@ RunRecord recordOfFive(const QByteArray &lines)
 
 /// A session on simulated servers, which begins at the end of the parent's scenario.
 struct ComparedRun : test::Watched {
-    explicit ComparedRun(const QByteArray &parentLines)
+    QByteArray setUp;
+
+    explicit ComparedRun(const QByteArray &parentLines, QByteArray setUpLines = kFiveServers)
+        : setUp(std::move(setUpLines))
     {
-        RunSource source{RecordedRun{recordOfFive(parentLines)}};
+        RunSource source{RecordedRun{recordOfLines(setUp + parentLines)}};
         source.options.simulated = true;
         session.open(source);
     }
@@ -34,7 +39,7 @@ struct ComparedRun : test::Watched {
     void branchWith(const QByteArray &lines)
     {
         const Instant at{500'000};
-        const Recording actions = recordOfFive("at 500ms\n" + lines).actions;
+        const Recording actions = recordOfLines(setUp + "at 500ms\n" + lines).actions;
         session.branchAt({engine().timeline().lastUpTo(at), at}, actions[0].action);
         for (std::size_t i = 1; i < actions.size(); ++i)
             session.act(actions[i].action);
@@ -62,6 +67,19 @@ BranchTrials trialsOf(const BranchComparison &comparison, Side side, std::size_t
     return trials;
 }
 
+Duration medianWaitOf(const BranchComparison &comparison, Side side)
+{
+    return *Distribution(trialsOf(comparison, side, 21).longestWait.lowerBounds()).within(500);
+}
+
+CountSamples countsOf(std::initializer_list<std::pair<std::size_t, std::int64_t>> groups)
+{
+    CountSamples counts;
+    for (const auto &[runs, count] : groups)
+        counts.insert(counts.end(), runs, count);
+    return counts;
+}
+
 FigureSamples samplesOf(std::initializer_list<std::tuple<int, int, bool>> groups)
 {
     FigureSamples samples;
@@ -74,10 +92,12 @@ FigureSamples samplesOf(std::initializer_list<std::tuple<int, int, bool>> groups
 /// Returns the lines of a run with two random outages, which begin after 500 ms.
 QByteArray randomOutages(std::uint64_t seed)
 {
-    const std::array<std::pair<const char *, const char *>, 4> faults{
+    const std::array<std::pair<const char *, const char *>, 6> faults{
         {{"crash S%1", "restart S%1"},
          {"pause S%1", "resume S%1"},
          {"isolate S%1", "heal"},
+         {"disk S%1 delay=250ms blocking=on", "disk delay=0ms"},
+         {"disk delay=%1ms..90ms blocking=on", "disk delay=0ms"},
          {"net loss=0.%1", "net loss=0"}}};
     QString lines;
     for (std::uint64_t outage = 0; outage < 2; ++outage) {
@@ -116,6 +136,17 @@ private Q_SLOTS:
         QCOMPARE(verdictOn(samplesOf({{1000, 200, true}}), parent), (FigureVerdict{Worse, Worse}));
     }
 
+    void moreAnswersAreBetterAndTheFewestAreTheBadRuns()
+    {
+        using enum FigureVerdict::Trend;
+        const CountSamples parent = countsOf({{1000, 100}});
+        QCOMPARE(verdictOn(countsOf({{1000, 109}}), parent), FigureVerdict());
+        QCOMPARE(verdictOn(countsOf({{1000, 111}}), parent), (FigureVerdict{Better, Better}));
+        QCOMPARE(verdictOn(countsOf({{800, 150}, {200, 0}}), parent),
+                 (FigureVerdict{Better, Worse}));
+        QCOMPARE(verdictOn(countsOf({{800, 100}, {200, 900}}), parent), FigureVerdict());
+    }
+
     /// FLOTILLA_SEQUENCES sets the number of generated runs.
     void aBranchDoesNotDifferFromItself()
     {
@@ -131,30 +162,108 @@ private Q_SLOTS:
                 trialsOf(*comparison, Side::Branch, kRerunCount, kRerunCount);
             QVERIFY(one.longestWait.finished() != other.longestWait.finished());
             if (verdictOn(one.longestWait, other.longestWait) != FigureVerdict()
-                || verdictOn(one.timeWithoutLeader, other.timeWithoutLeader) != FigureVerdict())
+                || verdictOn(one.answeredCommands, other.answeredCommands) != FigureVerdict())
                 ++alarms;
         }
         qInfo("%d false alarms in %d runs", alarms, runs);
         QVERIFY(alarms * 100 <= runs * 3);
     }
 
-    /// The rerun with a seed is the run that has `reseed` with that seed at the parting.
-    void aRerunMeasuresWhatItsTimelineShows()
+    /// The runs last from 0.5 to 2.51 s. A command needs four messages, or two on a single server.
+    void theSteadyClientSendsWhenAnsweredButAtMostEvery20Millis_data()
     {
-        const QByteArray later =
-            "at 600ms\ncrash S3\nat 900ms\ncall C1 put b 2\nreseed 99\nat 3s\n";
-        const QByteArray earlier = "at 495ms\ncall C1 put a 1\nat 500ms\n";
-        ComparedRun run(earlier + later);
-        run.branchWith("set clientTimeout=80ms");
-        const BranchTrials trials = trialsOf(*run.comparison(), Side::Parent, 5);
-        for (std::size_t i = 0; i < trials.runs; ++i) {
-            const ComparedRun same(earlier + "reseed " + QByteArray::number(qulonglong{i + 1})
-                                   + '\n' + QByteArray(later).replace("reseed 99\n", ""));
-            const OutageStatistics shown =
-                outagesBetween(same.engine().timeline(), Instant{500'000}, same.engine().now());
-            QCOMPARE(trials.timeWithoutLeader.finished()[i], shown.timeWithoutLeader);
-            QCOMPARE(trials.longestWait.finished()[i], shown.longestClientWait);
+        QTest::addColumn<QByteArray>("setUp");
+        QTest::addColumn<QByteArray>("change");
+        QTest::addColumn<int>("answered");
+        QTest::addColumn<int>("longestMillis");
+        QTest::addColumn<bool>("isOpen");
+        const QByteArray three = "cluster 3\nnet delay=0ms\ntimeout S2\n";
+        QTest::newRow("slow") << three << QByteArray("net delay=10ms") << 50 << 40 << false;
+        QTest::newRow("fast") << three << QByteArray("net delay=1ms") << 101 << 4 << false;
+        QTest::newRow("no delay") << three << QByteArray("net delay=0ms") << 101 << 0 << false;
+        QTest::newRow("one server")
+            << QByteArray("cluster 1\n") << QByteArray("net delay=3ms") << 101 << 6 << false;
+        QTest::newRow("held") << three << QByteArray("net manual") << 0 << 2010 << true;
+        QTest::newRow("all down") << QByteArray("cluster 1\ncrash S1\n")
+                                  << QByteArray("set preVote=on") << 0 << 2010 << true;
+    }
+    void theSteadyClientSendsWhenAnsweredButAtMostEvery20Millis()
+    {
+        QFETCH(QByteArray, setUp);
+        QFETCH(QByteArray, change);
+        QFETCH(int, answered);
+        QFETCH(int, longestMillis);
+        QFETCH(bool, isOpen);
+        ComparedRun run(setUp.mid(setUp.indexOf('\n') + 1) + "at 2510ms\n",
+                        setUp.left(setUp.indexOf('\n') + 1));
+        run.branchWith(change);
+        const BranchTrials trials = trialsOf(*run.comparison(), Side::Branch, 1);
+        QCOMPARE(trials.answeredCommands.at(0), answered);
+        QCOMPARE(trials.longestWait.lowerBounds().at(0)->micros / 1000, longestMillis);
+        QCOMPARE(!trials.longestWait.finished().at(0), isOpen);
+    }
+
+    void aShortWaitAtTheEndLeavesTheLongestFinal()
+    {
+        ComparedRun run("at 600ms\ncrash S3\nat 3s\nnet manual\nat 3050ms\n");
+        run.branchWith("set heartbeat=40ms");
+        const BranchTrials trials = trialsOf(*run.comparison(), Side::Parent, 20);
+        QCOMPARE(Distribution(trials.longestWait.finished()).notReached(), std::size_t{0});
+    }
+
+    void theClientsTimeoutCountsOnlyWhereTheSidesDifferInIt()
+    {
+        const QByteArray outage = "at 600ms\ncrash S3\nat 4s\n";
+        for (const char *shared : {"set clientTimeout=2s\n", "at 550ms\nset clientTimeout=2s\n"}) {
+            ComparedRun run(shared + outage);
+            run.branchWith("set heartbeat=40ms");
+            run.repeat();
+            QVERIFY(!run.comparison()->differsInClientTimeout());
+            QVERIFY(medianWaitOf(*run.comparison(), Side::Branch) < Duration::millis(400));
         }
+        ComparedRun run(outage);
+        run.branchWith("set clientTimeout=2s");
+        run.repeat();
+        QVERIFY(run.comparison()->differsInClientTimeout());
+        QVERIFY(medianWaitOf(*run.comparison(), Side::Branch) > Duration::seconds(2));
+        const Duration inParent = medianWaitOf(*run.comparison(), Side::Parent);
+        QVERIFY(inParent > Duration::millis(500) && inParent < Duration::millis(600));
+    }
+
+    /// C2 has the id that the steady client gets in the reruns.
+    void faultsOfOtherClientsSpareTheSteadyClient()
+    {
+        ComparedRun run("at 600ms\nclient C2\nlink C2 S3 down\nlink C1 S3 down\nat 700ms\n"
+                        "delay to=C2 by=1s\ndelay from=C2 by=1s\nat 2s\n");
+        run.branchWith("set heartbeat=40ms");
+        QVERIFY(run.comparison()->differsInClientLink());
+        const BranchTrials trials = trialsOf(*run.comparison(), Side::Parent, 20);
+        QVERIFY(Distribution(trials.longestWait.lowerBounds()).longest() <= Duration::millis(60));
+        run.repeat();
+        QVERIFY(!run.comparison()->differsInClientLink());
+    }
+
+    /// The user's own run has no command, and so no violation.
+    void violationsIncludeTheSteadyClientsCommands()
+    {
+        ComparedRun run("at 600ms\ncrash S3\nat 1200ms\npowerfail all\nrestart all\nat 2500ms\n");
+        run.branchWith("disk flush=5s");
+        run.repeat();
+        QCOMPARE(trialsOf(*run.comparison(), Side::Parent, 10).violatedRuns, std::size_t{0});
+        QVERIFY(trialsOf(*run.comparison(), Side::Branch, 10).violatedRuns > 0);
+    }
+
+    void namesTheWritesThatOnlyOneRunHasCommitted()
+    {
+        ComparedRun run("at 300ms\ncall C1 put city Oslo\nat 600ms\ncall C1 put order 17\n"
+                        "call C1 put order 17\ncall C1 get order\nat 2s\n");
+        run.branchWith("call C1 put order 17\nsubmit C1 \"Pay rent\"");
+        run.session.act(act::Settle{});
+        const BranchComparisonPtr comparison = run.comparison();
+        QCOMPARE(comparison->commandsCommittedOnlyIn(Side::Parent),
+                 std::vector<std::string>{"put order 17"});
+        QCOMPARE(comparison->commandsCommittedOnlyIn(Side::Branch),
+                 std::vector<std::string>{"Pay rent"});
     }
 
     void countsTheRunsInWhichAnActionIsImpossible()

@@ -62,52 +62,6 @@ class TestDurations : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void outagesAreCutToTheirTimeRange()
-    {
-        const auto at = [](std::int64_t millis) { return Instant{} + Duration::millis(millis); };
-        const auto run =
-            played("cluster 3\nclient C1\ntimeout S1\nat 500ms\ncall C1 put city Oslo\n"
-                   "at 1s\ncrash S2\ncrash S3\nat 1100ms\ncall C1 put city Bern\nat 2s\n"
-                   "restart S2\nat 4s\ncrash S1\ncall C1 put city Rome\nat 4200ms\n");
-        const Timeline timeline = run->timeline();
-        const OutageStatistics calm{};
-        QCOMPARE(outagesBetween(timeline, at(100), at(500)), calm);
-        const OutageStatistics within{Duration::millis(300), Duration::millis(400), true, true};
-        QCOMPARE(outagesBetween(timeline, at(1200), at(1500)), within);
-        const OutageStatistics atTheEnd{Duration::millis(200), Duration::millis(200), true, true};
-        QCOMPARE(outagesBetween(timeline, at(3900), at(4200)), atTheEnd);
-
-        const auto wait = waitForAnswer(timeline, timeline.lastUpTo(at(1500)), Names::clientId(0));
-        const OutageStatistics whole{Duration::seconds(1), wait->length, false};
-        QCOMPARE(outagesBetween(timeline, at(100), at(3900)), whole);
-    }
-
-    /// The story keeps only some waits of a series, so the others have to come from the timeline.
-    void theLongestWaitIsExactWhereverTheRangeBegins()
-    {
-        QByteArray text = "cluster 3\nclient C1\nclient C2\ntimeout S1\nat 500ms\n";
-        for (int order = 0; order < 40; ++order)
-            text += "call C1 put order paid\ncall C2 put stock low\n";
-        const Timeline timeline = played(text + "at 3s\n")->timeline();
-        std::vector<Wait> waits;
-        for (const NodeId client : {Names::clientId(0), Names::clientId(1)})
-            for (auto wait = waitForAnswer(timeline, timeline.lastUpTo(Instant{500'000}), client);
-                 wait && wait->end && (waits.empty() || waits.back() != *wait);
-                 wait = waitForAnswer(timeline, *wait->end, client))
-                waits.push_back(*wait);
-        QCOMPARE(waits.size(), std::size_t{80});
-        for (Instant from{500'000}; from < Instant{2'500'000}; from = from + Duration::millis(37)) {
-            const Instant to = from + Duration::millis(90);
-            std::optional<Duration> longest;
-            for (const Wait &wait : waits)
-                if (wait.from < to && wait.from + wait.length > from)
-                    longest = std::max(longest.value_or(Duration{}),
-                                       std::min(wait.length, to - wait.from));
-            QCOMPARE(millisOf(outagesBetween(timeline, from, to).longestClientWait),
-                     millisOf(longest));
-        }
-    }
-
     void quantilesCountTheRunsThatNeverEnd()
     {
         const auto ms = Duration::millis;

@@ -57,6 +57,8 @@ Result<Done> measurePure(Figures &figures);
 Result<Done> measureTimeline(Figures &figures);
 /// Going back in a long run, and from there another way.
 Result<Done> measureBranch(Figures &figures);
+/// The reruns that compare a branch with its parent. measureBranch() includes these figures.
+Result<Done> measureComparison(Figures &figures);
 /// The search for a shortest run.
 Result<Done> measureSearch(Figures &figures);
 /// Many runs of one scenario.

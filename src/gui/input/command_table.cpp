@@ -218,8 +218,8 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(RepeatActions), Menu::History, 4, "", false, SAYS("&Repeat my later actions"),
      SAYS("Do in this branch what you did later in the branch that it started from")},
     {COMMAND(CompareBranch), Menu::History, 4, "", false, SAYS("&Compare with its parent"),
-     SAYS("Play this branch and the one that it started from 1,000 times each, and judge your "
-          "change")},
+     SAYS("Switch to the selected branch, and judge its change by 1,000 runs of it and of its "
+          "parent")},
     {COMMAND(Bookmark), Menu::Time, 3, "Ctrl+D", false, SAYS("Boo&kmark this time…"),
      SAYS("Give this moment a caption, a flag on the timeline and a stop for Step, or change its "
           "caption")},

@@ -1,8 +1,9 @@
 #include "gui/panels/branches_model.h"
 
+#include "gui/base/safety_words.h"
 #include "gui/base/words.h"
-#include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
+#include "model/story/run_story.h"
 #include "session/branch_leader.h"
 
 #include <QLocale>
@@ -21,6 +22,23 @@ BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
     facts.committed = highestCommitOf(view.servers);
     describeLeader(facts, view);
     return facts;
+}
+
+/// Returns a line that names the first safety violation of `branch`, or "" if it has none.
+QString branchViolationLine(const BranchFacts &branch)
+{
+    const Timeline &timeline = branch.timeline;
+    const auto moment =
+        timeline.isEmpty() ? std::nullopt : timeline.next(timeline.first(), Mark::Violation);
+    QString line;
+    if (moment)
+        timeline.story().forEachFrom(*moment, [&](const StoryFact &one) {
+            if (const auto *violated = one.as<fact::Violated>())
+                line = BranchesModel::tr("%1 is violated at %2 s")
+                           .arg(propertyName(violated->property), clockWords(one.at));
+            return line.isEmpty() && one.moment == *moment;
+        });
+    return line;
 }
 
 } // namespace
@@ -87,17 +105,14 @@ void BranchesModel::write(const BranchFacts &branch, bool isCurrent)
     const QString brief = span + QStringLiteral(" · ") + leader;
     const QString line = brief + QStringLiteral(" · ")
                          + tr("%1 committed").arg(QLocale().toString(branch.committed.value));
-    const QStringList figures = branchFigureLines(branch);
     const QString violation = branchViolationLine(branch);
-    const QStringList details = violation.isEmpty() ? figures : QStringList{violation} + figures;
-    const QString all = (QStringList{line} + details).join(u'\n');
+    const QString all = violation.isEmpty() ? line : line + u'\n' + violation;
     set(violation, ViolationRole);
     set(title, Qt::DisplayRole);
-    set(figures, FiguresRole);
     set(brief, WordsRole);
     set(isCurrent, IsCurrentRole);
     set(tr("%1: %2").arg(title, line), Qt::AccessibleTextRole);
-    set(details.join(u'\n'), Qt::AccessibleDescriptionRole);
+    set(violation, Qt::AccessibleDescriptionRole);
     set(plainTip(isCurrent ? tr("%1\n%2").arg(title, all)
                            : tr("%1\n%2\nDouble-click: continue this branch").arg(title, all)),
         Qt::ToolTipRole);

@@ -11,7 +11,7 @@ class BranchesModel : public QStandardItemModel {
     Q_OBJECT
 
 public:
-    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole, FiguresRole, ViolationRole };
+    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole, ViolationRole };
 
     explicit BranchesModel(QObject *parent);
 

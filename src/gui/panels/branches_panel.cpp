@@ -13,14 +13,8 @@ namespace flotilla {
 
 namespace {
 
-/// From this width on, in font sizes, the figures of a branch fit into one line.
-constexpr int kWideRow = 60;
-/// Below this height, in font sizes, the figures of all branches would hide too many rows.
-constexpr int kLowPanel = 38;
-
-/// Returns the title of a branch, its state, and its figures. A wide row has the figures in one line.
-/// In a panel that is low and narrow, only the current branch has room for them.
-Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
+/// Returns the title of a branch, its state, and its first safety violation.
+Row describeBranch(const QModelIndex &index)
 {
     using enum RowPart::Ink;
     Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
@@ -28,12 +22,6 @@ Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
     if (const QString violation = index.data(BranchesModel::ViolationRole).toString();
         !violation.isEmpty())
         row.further.push_back({violation, Alarm});
-    const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
-    if (figures.isEmpty()
-        || (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool()))
-        return row;
-    for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
-        row.further.push_back({line, Quiet});
     return row;
 }
 
@@ -44,11 +32,9 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     : Panel(link, selection, commands, parent), m_list(new QWidget(this)),
       m_comparison(new ComparisonView(link, (*commands)[CommandId::RepeatActions], this)),
       m_model(new BranchesModel(this)),
-      m_delegate(new RowDelegate(
-          RowDelegate::Lines::Two,
-          [this](const QModelIndex &index) { return describeBranch(index, m_isWide, m_isLow); }, this)),
+      m_delegate(new RowDelegate(RowDelegate::Lines::Two, describeBranch, this)),
       m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this)),
-      m_buttons(columnIn(m_whatIf, {}, 6)), m_foot(new QVBoxLayout)
+      m_buttons(columnIn(m_whatIf, {}, 6)), m_foot(new QVBoxLayout), m_commands(commands)
 {
     m_hint->setObjectName(QStringLiteral("branchesHint"));
     m_hint->setWordWrap(true);
@@ -105,9 +91,51 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
         m_tree->edit(m_tree->currentIndex());
     });
     connect(m_model, &BranchesModel::renamed, link, &SessionLink::nameBranchRequested);
-    commands->when(CommandId::CompareBranch, this, [this] { showComparison(true); });
+    commands->when(CommandId::CompareBranch, this, &BranchesPanel::compare);
+    connect(link, &SessionLink::textsChanged, this, &BranchesPanel::allowComparison);
+    connect(link, &SessionLink::refused, this, [this] { m_awaitedBranch = 0; });
+    connect(link, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
+        const int awaited = std::exchange(m_awaitedBranch, 0);
+        // A branch with a violation opens "Why?". The command, given again, brings this panel back.
+        if (!isOtherRun && live.branches && live.branches->current == awaited)
+            QMetaObject::invokeMethod((*m_commands)[CommandId::CompareBranch], &QAction::trigger,
+                                      Qt::QueuedConnection);
+    });
     connect(m_comparison, &ComparisonView::closeRequested, this, [this] { showComparison(false); });
     updateCommands();
+}
+
+const BranchFacts *BranchesPanel::branchToCompare() const
+{
+    const BranchesPtr &branches = session().live().branches;
+    if (!branches)
+        return nullptr;
+    const BranchFacts *marked = m_tree->isVisible() ? branches->find(markedId()) : nullptr;
+    return marked != nullptr ? marked : branches->find(branches->current);
+}
+
+/// Switches to the compared branch first, because the stage, Repeat and Play all act on the current
+/// branch, and the comparison refers to them.
+void BranchesPanel::compare()
+{
+    const BranchFacts *branch = branchToCompare();
+    if (branch == nullptr || branch->parent == 0)
+        return;
+    if (branch->id == session().live().branches->current)
+        return showComparison(true);
+    m_awaitedBranch = branch->id;
+    Q_EMIT session().goToBranchRequested(branch->id);
+}
+
+void BranchesPanel::allowComparison()
+{
+    const BranchFacts *branch = branchToCompare();
+    QString obstacle;
+    if (branch == nullptr || session().live().branches->all.size() == 1)
+        obstacle = tr("go back in time and act there first");
+    else if (branch->parent == 0)
+        obstacle = tr("the original run has no parent; select another branch");
+    m_commands->allow(CommandId::CompareBranch, obstacle);
 }
 
 void BranchesPanel::showComparison(bool isShown)
@@ -117,6 +145,7 @@ void BranchesPanel::showComparison(bool isShown)
     m_comparison->setVisible(isShown);
     if (hadFocus)
         (isShown ? static_cast<QWidget *>(m_comparison) : m_tree)->setFocus(Qt::OtherFocusReason);
+    allowComparison();
 }
 
 void BranchesPanel::beginRun()
@@ -136,8 +165,8 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     m_branches = snapshot.branches;
     m_model->show(snapshot.branches, session().live());
     if (!isNew)
-        return;
-    m_isWhatIf = snapshot.can.repeats && m_branches->parent();
+        return allowComparison(); // The panel may just have become visible.
+    m_isWhatIf = snapshot.can.repeats && m_branches->all.size() > 1;
     m_tree->expandAll();
     const QModelIndex same = m_model->indexOf(before);
     m_tree->setCurrentIndex(same.isValid() ? same : m_model->indexOf(m_branches->current));
@@ -151,16 +180,15 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
 void BranchesPanel::resizeEvent(QResizeEvent *event)
 {
     Panel::resizeEvent(event);
-    const bool isWide = width() >= kWideRow * fontInfo().pixelSize();
-    const bool isLow = height() < kLowPanel * fontInfo().pixelSize();
-    if (m_isWide != isWide || m_isLow != isLow) {
-        m_isWide = isWide;
-        m_isLow = isLow;
-        m_tree->doItemsLayout();
-    }
     fitIndentation();
     arrangeFoot();
     showCurrentBranch();
+}
+
+void BranchesPanel::hideEvent(QHideEvent *event)
+{
+    Panel::hideEvent(event);
+    allowComparison();
 }
 
 void BranchesPanel::showCurrentBranch()
@@ -203,8 +231,8 @@ QString BranchesPanel::hintText(bool isBrief) const
     if (!m_branches || m_branches->all.size() == 1)
         return tr("To start a branch, go back in the timeline and act there, for example "
                   "crash a server. The original run stays as a branch of its own.");
-    const QString caution = tr("These single runs cover different times. To judge a change, compare many runs.");
-    return isBrief ? caution : caution + u' ' + tr("Double-click a branch to continue it.");
+    const QString advice = tr("To judge a change, select its branch and compare it.");
+    return isBrief ? advice : advice + u' ' + tr("Double-click a branch to continue it.");
 }
 
 void BranchesPanel::setTheme(const Theme &theme)
@@ -229,6 +257,7 @@ void BranchesPanel::updateCommands()
     commands()[CommandId::GoToBranch]->setEnabled(some && id != m_branches->current);
     commands()[CommandId::RenameBranch]->setEnabled(some);
     commands()[CommandId::DeleteBranch]->setEnabled(some && !isLived);
+    allowComparison();
 }
 
 } // namespace flotilla

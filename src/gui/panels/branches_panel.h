@@ -28,8 +28,11 @@ Q_SIGNALS:
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
+    void compare();
+    void allowComparison();
     void showComparison(bool isShown);
     void fitIndentation();
     void arrangeFoot();
@@ -37,6 +40,9 @@ private:
     void updateCommands();
     [[nodiscard]] QString hintText(bool isBrief) const;
     [[nodiscard]] int markedId() const;
+    /// Returns the highlighted branch while the list is visible, and otherwise the current branch.
+    /// Returns nullptr if there is no run.
+    [[nodiscard]] const BranchFacts *branchToCompare() const;
 
     QWidget *m_list;              ///< Holds the branch tree, and the hint and buttons below it.
     ComparisonView *m_comparison; ///< Shown instead of m_list while a comparison is open.
@@ -44,13 +50,14 @@ private:
     RowDelegate *m_delegate;
     QTreeView *m_tree;
     QLabel *m_hint;
-    QWidget *m_whatIf; ///< the buttons of a branch that has a parent
+    QWidget *m_whatIf; ///< The buttons for branches that have a parent.
     QBoxLayout *m_buttons;
     QBoxLayout *m_foot; ///< the hint and the buttons
+    Commands *m_commands;
     BranchesPtr m_branches;
+    /// The branch to compare once the session has switched to it; 0 if there is none.
+    int m_awaitedBranch = 0;
     bool m_isWhatIf = false;
-    bool m_isWide = false; ///< A row has its figures in one line.
-    bool m_isLow = false;  ///< The panel is too low for several lines of figures in each row.
 };
 
 } // namespace flotilla

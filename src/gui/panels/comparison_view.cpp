@@ -1,6 +1,5 @@
 #include "gui/panels/comparison_view.h"
 
-#include "gui/base/background.h"
 #include "gui/base/words.h"
 #include "gui/input/commands.h"
 #include "gui/widgets/histogram_view.h"
@@ -15,38 +14,70 @@
 
 namespace flotilla {
 
-ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *parent)
-    : QWidget(parent), m_session(session), m_title(new QLabel(this)),
-      m_differences(new QLabel(this)), m_verdict(new QLabel(this)), m_caveats(new QLabel(this)),
-      m_leaderless(new HistogramView(this)), m_waits(new HistogramView(this))
+namespace {
+
+/// Returns the histogram of the longest waits of one side, whose runs ended at `end`.
+Histograms::Row longestWaitRow(const QString &title, const FigureSamples &waits, Instant end)
 {
+    Samples open;
+    for (std::size_t run = 0; run < waits.finished().size(); ++run)
+        if (!waits.finished()[run])
+            open.push_back(waits.lowerBounds()[run]);
+    const QString unfinished =
+        ComparisonView::tr("%1 of %2 still waited at %3 s (median so far: %4)")
+            .arg(QString::number(open.size()), QString::number(waits.finished().size()),
+                 clockWords(end), lengthWords(Distribution(open).within(500).value_or(Duration{})));
+    return {.title = title,
+            .distribution = Distribution(waits.finished()),
+            .unfinishedRunsText = unfinished,
+            .showsNineOfTen = true};
+}
+
+void showUnlessEmpty(QLabel *label, const QString &text)
+{
+    label->setText(text);
+    label->setHidden(text.isEmpty());
+}
+
+} // namespace
+
+ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *parent)
+    : QWidget(parent), m_session(session), m_repeat(repeat),
+      m_repeatHint(new QLabel(tr("This branch lacks your later actions."), this)),
+      m_repeatButton(commandButton(repeat, this)), m_heading(new QLabel(this)),
+      m_title(new QLabel(this)), m_differences(new QLabel(this)), m_verdict(new QLabel(this)),
+      m_caveats(new QLabel(this)), m_method(new QLabel(this)), m_commands(new QLabel(this)),
+      m_waits(new HistogramView(this)), m_answers(new HistogramView(this)),
+      m_loop(
+          this, [this] { return nextBatch(); },
+          [this](const ComparisonTrials &trials) { takeBatch(trials); })
+{
+    setUpPlainLabel(m_repeatHint, "comparisonRepeatHint");
+    setUpPlainLabel(m_heading, "comparisonHeading");
     setUpPlainLabel(m_title, "comparisonTitle");
     setUpPlainLabel(m_differences, "comparisonDifferences");
     setUpPlainLabel(m_verdict, "comparisonVerdict");
     setUpPlainLabel(m_caveats, "comparisonCaveats");
-    m_leaderless->setAccessibleName(tr("Histograms of the time without a leader"));
+    setUpPlainLabel(m_method, "comparisonMethod");
+    setUpPlainLabel(m_commands, "comparisonCommands");
+    m_waits->setObjectName(QStringLiteral("comparisonWaits"));
     m_waits->setAccessibleName(tr("Histograms of the longest wait"));
-    auto *repeatHint = new QLabel(tr("This branch lacks your later actions."), this);
-    setUpPlainLabel(repeatHint, "comparisonRepeatHint");
-    QToolButton *repeatButton = commandButton(repeat, this);
-    repeatButton->setObjectName(QStringLiteral("comparisonRepeatButton"));
-    repeatButton->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    repeatButton->setMinimumWidth(1);
-    const auto offerRepeat = [repeat, repeatHint, repeatButton] {
-        repeatHint->setVisible(repeat->isEnabled());
-        repeatButton->setVisible(repeat->isEnabled());
-    };
+    m_answers->setObjectName(QStringLiteral("comparisonAnswers"));
+    m_answers->setAccessibleName(tr("Histograms of the answered commands"));
+    m_repeatButton->setObjectName(QStringLiteral("comparisonRepeatButton"));
+    m_repeatButton->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    m_repeatButton->setMinimumWidth(1);
     auto *area = new QScrollArea(this);
     area->setFrameShape(QFrame::NoFrame);
     area->setWidgetResizable(true);
     area->setWidget(new QWidget(area));
     auto *content = columnIn(area->widget(), {8, 8, 8, 8}, 8);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{repeatHint, repeatButton, m_title, m_differences,
-                                          m_verdict, m_caveats, m_leaderless, m_waits})
+    for (QWidget *part : std::initializer_list<QWidget *>{
+             m_repeatHint, m_repeatButton, m_heading, m_title, m_differences, m_verdict, m_caveats,
+             m_method, m_commands, m_waits, m_answers})
         content->addWidget(part);
     content->addStretch();
-    for (QLabel *label : {m_differences, m_verdict, m_caveats})
+    for (QLabel *label : {m_differences, m_verdict, m_caveats, m_method, m_commands})
         makeTabStop(label);
     auto *close = new QPushButton(tr("Close"), this);
     close->setObjectName(QStringLiteral("closeComparisonButton"));
@@ -56,17 +87,11 @@ ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *p
     page->addWidget(close);
     offerRepeat();
 
-    connect(repeat, &QAction::changed, this, offerRepeat);
+    connect(repeat, &QAction::changed, this, &ComparisonView::offerRepeat);
     connect(close, &QPushButton::clicked, this, &ComparisonView::closeRequested);
     connect(session, &SessionLink::aboutToSwitch, this, &ComparisonView::handleSwitch);
     connect(session, &SessionLink::textsChanged, this, &ComparisonView::requestIfOutdated);
     connect(session, &SessionLink::comparisonPrepared, this, &ComparisonView::start);
-    connect(&m_batch, &QFutureWatcherBase::finished, this, &ComparisonView::takeBatch);
-}
-
-ComparisonView::~ComparisonView()
-{
-    m_batch.cancel();
 }
 
 void ComparisonView::handleSwitch(const Snapshot &next, bool isOtherRun)
@@ -92,67 +117,73 @@ void ComparisonView::requestIfOutdated()
 
 void ComparisonView::start(const BranchComparisonPtr &comparison)
 {
-    if (!m_requestedPlace)
+    const BranchesPtr &branches = m_session->live().branches;
+    if (!m_requestedPlace || !branches || branches->parent() == nullptr)
         return;
-    cancelBatch();
+    m_loop.cancel();
     m_comparison = comparison;
     m_trials = {};
+    m_heading->setText(tr("“%1” against its parent “%2”")
+                           .arg(branchTitle(*branches->find(branches->current)),
+                                branchTitle(*branches->parent())));
     m_differences->setText(differenceSentences(*comparison).join(u'\n'));
+    m_method->setText(steadyClientWords(*comparison));
+    showUnlessEmpty(m_commands, committedCommandsWords(*comparison));
     showResults();
-    startBatch();
+    m_loop.resume();
 }
 
 void ComparisonView::forget()
 {
-    cancelBatch();
+    m_loop.cancel();
     m_requestedPlace.reset();
     m_comparison.reset();
     m_trials = {};
     m_differences->clear();
+    showUnlessEmpty(m_commands, {});
     showResults();
 }
 
-void ComparisonView::startBatch()
+RerunLoop<ComparisonTrials>::Batch ComparisonView::nextBatch() const
 {
-    if (!isVisible() || !m_comparison || !m_trials.areValid()
+    if (!m_comparison || !canBeJudged(*m_comparison, m_trials)
         || m_trials.branch.runs == kRerunCount)
-        return;
-    m_batch.setFuture(
-        inBackground<ComparisonTrials>([comparison = m_comparison, done = m_trials](auto &promise) {
-            using enum BranchComparison::Side;
-            const auto isStopped = [&promise] { return promise.isCanceled(); };
-            const std::size_t first = done.branch.runs;
-            ComparisonTrials more = done;
-            comparison->play(Parent, first, nextRerunBatchSize(first), more.parent, isStopped);
-            comparison->play(Branch, first, nextRerunBatchSize(first), more.branch, isStopped);
-            return more;
-        }));
+        return {};
+    return [comparison = m_comparison, done = m_trials](const Reruns::StopPredicate &isStopped) {
+        using enum BranchComparison::Side;
+        const std::size_t first = done.branch.runs;
+        ComparisonTrials more = done;
+        comparison->play(Parent, first, nextRerunBatchSize(first), more.parent, isStopped);
+        comparison->play(Branch, first, nextRerunBatchSize(first), more.branch, isStopped);
+        return more;
+    };
 }
 
-void ComparisonView::cancelBatch()
+void ComparisonView::takeBatch(const ComparisonTrials &trials)
 {
-    m_batch.cancel();
-    m_batch.setFuture({});
-}
-
-void ComparisonView::takeBatch()
-{
-    if (!m_batch.isFinished() || m_batch.future().resultCount() == 0)
-        return;
-    m_trials = m_batch.result();
+    m_trials = trials;
     showResults();
-    if (!m_trials.areValid() || m_trials.branch.runs == kRerunCount)
+    if (!nextBatch())
         announce(this, m_verdict->text());
-    startBatch();
+}
+
+void ComparisonView::offerRepeat()
+{
+    const bool isOffered = m_repeat->isEnabled() && m_comparison && m_comparison->canRepeatMore();
+    m_repeatHint->setVisible(isOffered);
+    m_repeatButton->setVisible(isOffered);
 }
 
 void ComparisonView::showResults()
 {
     const std::size_t runs = m_trials.branch.runs;
-    const bool hasBars = m_comparison && runs > 0 && m_trials.areValid();
-    m_leaderless->setVisible(hasBars);
-    m_waits->setVisible(hasBars && comparesWaits(*m_comparison, m_trials));
-    for (QLabel *label : {m_title, m_verdict, m_caveats})
+    const bool isJudged = m_comparison && canBeJudged(*m_comparison, m_trials);
+    offerRepeat();
+    m_waits->setVisible(isJudged && runs > 0);
+    m_answers->setVisible(isJudged && runs > 0);
+    m_title->setVisible(isJudged);
+    m_method->setVisible(isJudged);
+    for (QLabel *label : {m_heading, m_verdict, m_caveats})
         label->setVisible(m_comparison != nullptr);
     if (!m_comparison)
         return;
@@ -162,44 +193,34 @@ void ComparisonView::showResults()
         runs == kRerunCount
             ? tr("1,000 runs each, from %1 to %2 s.").arg(begin, end)
             : tr("%3 runs so far, from %1 to %2 s.").arg(begin, end, QString::number(runs)));
-    m_title->setVisible(m_trials.areValid());
     m_verdict->setText(verdictSentences(*m_comparison, m_trials).join(u'\n'));
-    m_caveats->setText(caveatSentences(*m_comparison, m_trials).join(u'\n'));
-    m_caveats->setHidden(m_caveats->text().isEmpty());
-    const auto rowOf = [&](const QString &title, const FigureSamples &samples) {
-        const Distribution all(samples.finished());
-        return Histograms::Row{.title = title,
-                               .distribution = all,
-                               .unfinishedRunsText = tr("%1 of %2 had not ended at %3 s")
-                                                         .arg(QString::number(all.notReached()),
-                                                              QString::number(runs), end),
-                               .showsNineOfTen = true};
-    };
+    showUnlessEmpty(m_caveats, caveatSentences(*m_comparison, m_trials).join(u'\n'));
+    showHistograms();
+}
+
+void ComparisonView::showHistograms()
+{
     constexpr qreal kBarHeight = 3;
-    m_leaderless->setRows({rowOf(tr("No leader, parent"), m_trials.parent.timeWithoutLeader),
-                           rowOf(tr("No leader, here"), m_trials.branch.timeWithoutLeader)},
-                          kBarHeight);
-    m_waits->setRows({rowOf(tr("Longest wait, parent"), m_trials.parent.longestWait),
-                      rowOf(tr("Longest wait, here"), m_trials.branch.longestWait)},
+    const Instant end = m_comparison->to();
+    m_waits->setRows({longestWaitRow(tr("Longest wait, parent"), m_trials.parent.longestWait, end),
+                      longestWaitRow(tr("Longest wait, here"), m_trials.branch.longestWait, end)},
                      kBarHeight);
+    m_answers->setRows(
+        {{.title = tr("Answered commands, parent"), .counts = m_trials.parent.answeredCommands},
+         {.title = tr("Answered commands, here"), .counts = m_trials.branch.answeredCommands}},
+        kBarHeight);
 }
 
 void ComparisonView::setTheme(const Theme &theme)
 {
     m_verdict->setFont(theme.font(theme.readingSize(), true));
-    m_leaderless->setTheme(theme);
     m_waits->setTheme(theme);
+    m_answers->setTheme(theme);
 }
 
 void ComparisonView::showEvent(QShowEvent * /*event*/)
 {
     requestIfOutdated();
-    startBatch();
-}
-
-void ComparisonView::hideEvent(QHideEvent * /*event*/)
-{
-    cancelBatch();
 }
 
 } // namespace flotilla

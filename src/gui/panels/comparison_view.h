@@ -3,16 +3,17 @@
 #include <utility>
 
 #include "gui/panels/comparison_words.h"
+#include "gui/panels/rerun_loop.h"
 #include "picture/theme.h"
 #include "session/session_link.h"
 
-#include <QFutureWatcher>
 #include <QWidget>
 
 #include <optional>
 
 class QAction;
 class QLabel;
+class QToolButton;
 
 namespace flotilla {
 
@@ -28,9 +29,8 @@ class ComparisonView : public QWidget {
 
 public:
     /// `repeat` is the command "Repeat my later actions". The view shows a button for that command
-    /// while the command is enabled.
+    /// while it would add an action to the branch.
     ComparisonView(SessionLink *session, QAction *repeat, QWidget *parent);
-    ~ComparisonView() override;
 
     void setTheme(const Theme &theme);
 
@@ -40,32 +40,38 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
 
 private:
     void handleSwitch(const Snapshot &next, bool isOtherRun);
     void requestIfOutdated();
     void start(const BranchComparisonPtr &comparison);
     void forget();
-    void startBatch();
-    void cancelBatch();
-    void takeBatch();
+    [[nodiscard]] RerunLoop<ComparisonTrials>::Batch nextBatch() const;
+    void takeBatch(const ComparisonTrials &trials);
+    void offerRepeat();
     void showResults();
+    void showHistograms();
 
     SessionLink *m_session;
+    QAction *m_repeat;
+    QLabel *m_repeatHint;
+    QToolButton *m_repeatButton;
+    QLabel *m_heading;
     QLabel *m_title;
     QLabel *m_differences;
     QLabel *m_verdict;
     QLabel *m_caveats;
-    HistogramView *m_leaderless;
+    QLabel *m_method;
+    QLabel *m_commands;
     HistogramView *m_waits;
+    HistogramView *m_answers;
     /// The position of the live run when the current comparison was requested; empty if there is no
     /// current request.
     std::optional<RunPlace> m_requestedPlace;
     /// The branches to compare; null until the session has answered the request.
     BranchComparisonPtr m_comparison;
     ComparisonTrials m_trials;
-    QFutureWatcher<ComparisonTrials> m_batch;
+    RerunLoop<ComparisonTrials> m_loop;
 };
 
 } // namespace flotilla

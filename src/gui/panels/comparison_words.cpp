@@ -1,6 +1,8 @@
 #include "gui/panels/comparison_words.h"
 
 #include "gui/base/words.h"
+#include "model/command_label.h"
+#include "sim/random/steady_client.h"
 
 #include <QCoreApplication>
 
@@ -76,8 +78,48 @@ QString verdictWords(const FigureVerdict &verdict)
                     : ComparisonWords::tr("usually worse, but better in its bad runs");
 }
 
+FigureVerdict waitVerdictOf(const ComparisonTrials &trials)
+{
+    return verdictOn(trials.branch.longestWait, trials.parent.longestWait);
+}
+
+FigureVerdict answerVerdictOf(const ComparisonTrials &trials)
+{
+    return verdictOn(trials.branch.answeredCommands, trials.parent.answeredCommands);
+}
+
+/// True if `side` is worse than the other side in one of the two figures.
+bool isWorseInAFigure(ComparedSide side, const ComparisonTrials &trials)
+{
+    using enum FigureVerdict::Trend;
+    const FigureVerdict::Trend trend = side == ComparedSide::Branch ? Worse : Better;
+    return waitVerdictOf(trials).has(trend) || answerVerdictOf(trials).has(trend);
+}
+
+/// Returns why the reruns cannot judge the branch, or "" if they can.
+QString noVerdictReason(const BranchComparison &comparison, const ComparisonTrials &trials)
+{
+    if (!comparison.hasRoomForSteadyClient())
+        return ComparisonWords::tr("There is no verdict. The comparison needs one more client, and "
+                                   "a run can have at most %1.")
+            .arg(kMaxClients);
+    if (comparison.from() == comparison.to())
+        return ComparisonWords::tr("There is no verdict, because no time has passed since the "
+                                   "branches parted. Let this branch run on.");
+    std::set<TimedLine> all = trials.parent.unrepeatable;
+    all.insert(trials.branch.unrepeatable.begin(), trials.branch.unrepeatable.end());
+    if (all.empty())
+        return {};
+    QStringList actions;
+    for (const auto &[at, words] : all)
+        actions << timedWords(at, QString::fromStdString(words));
+    return ComparisonWords::tr("There is no verdict. Other runs have other messages, so they "
+                               "cannot repeat %1. Branch off after that, or cut a link instead.")
+        .arg(shortListWords(actions, 3));
+}
+
 /// Returns caveats about faults that hit the leader in the user's run, but in under half of the
-/// reruns. Also covers shared faults that hit the leader notably more often in one of the branches.
+/// reruns. Also covers shared faults that hit the leader notably more often on the worse side.
 QStringList leaderHitSentences(const BranchComparison &comparison, const ComparisonTrials &trials)
 {
     QStringList sentences;
@@ -104,7 +146,9 @@ QStringList leaderHitSentences(const BranchComparison &comparison, const Compari
                     "%1 hits the leader in %2 of the parent's runs, and in %3 here.")
                     .arg(timedLineWords(action.line), roundedShareWords(inParent),
                          roundedShareWords(here));
-            if (std::abs(inParent - here) > kNotableShare)
+            const ComparedSide hitHarder =
+                inParent > here ? ComparedSide::Parent : ComparedSide::Branch;
+            if (std::abs(inParent - here) > kNotableShare && isWorseInAFigure(hitHarder, trials))
                 sentences << ComparisonWords::tr("%1 That can be the whole cause of a difference.")
                                  .arg(shares);
             else if (isSeldom || (twin->hitLeader && here < 0.5))
@@ -145,13 +189,9 @@ QStringList firstSentencesOf(const QStringList &sentences)
 
 } // namespace
 
-bool comparesWaits(const BranchComparison &comparison, const ComparisonTrials &trials)
+bool canBeJudged(const BranchComparison &comparison, const ComparisonTrials &trials)
 {
-    const auto hasWait = [](const BranchTrials &side) {
-        return std::ranges::any_of(side.longestWait.lowerBounds(),
-                                   [](const auto &wait) { return wait > Duration{}; });
-    };
-    return comparison.hasSameCommands() && (hasWait(trials.parent) || hasWait(trials.branch));
+    return noVerdictReason(comparison, trials).isEmpty();
 }
 
 QStringList differenceSentences(const BranchComparison &comparison)
@@ -172,26 +212,61 @@ QStringList differenceSentences(const BranchComparison &comparison)
                               : ComparisonWords::tr("Only in the parent: %1."))
                              .arg(shortListWords(all, kMostNamed));
     }
-    if (!comparison.hasSameCommands())
-        sentences << ComparisonWords::tr("Their commands differ, so no wait is compared.");
     if (sentences.isEmpty())
-        sentences << ComparisonWords::tr("The two have the same actions.");
+        sentences << ComparisonWords::tr("Apart from commands, the two have the same actions.");
     return sentences;
+}
+
+QString committedCommandsWords(const BranchComparison &comparison)
+{
+    const auto listOf = [&](ComparedSide side) {
+        constexpr qsizetype kMostNamed = 3;
+        constexpr std::size_t kMostCharacters = 24;
+        QStringList commands;
+        for (const std::string &command : comparison.commandsCommittedOnlyIn(side))
+            commands << QString::fromStdString(shownCommand(command, kMostCharacters));
+        return shortListWords(commands, kMostNamed);
+    };
+    const bool isAnyInParent = !comparison.commandsCommittedOnlyIn(ComparedSide::Parent).empty();
+    const bool isAnyHere = !comparison.commandsCommittedOnlyIn(ComparedSide::Branch).empty();
+    if (!isAnyInParent && !isAnyHere)
+        return {};
+    const QString parents = listOf(ComparedSide::Parent);
+    const QString own = listOf(ComparedSide::Branch);
+    QString words;
+    if (isAnyInParent && isAnyHere)
+        words = ComparisonWords::tr("In your own runs, only the parent has committed %1, and only "
+                                    "this branch %2.")
+                    .arg(parents, own);
+    else if (isAnyInParent)
+        words =
+            ComparisonWords::tr("In your own runs, only the parent has committed %1.").arg(parents);
+    else
+        words =
+            ComparisonWords::tr("In your own runs, only this branch has committed %1.").arg(own);
+    const QString parentEnd = clockWords(comparison.endOf(ComparedSide::Parent));
+    const QString ownEnd = clockWords(comparison.endOf(ComparedSide::Branch));
+    if (parentEnd == ownEnd)
+        return words;
+    return ComparisonWords::tr("%1 The parent ends at %2 s, and this branch at %3 s.")
+        .arg(words, parentEnd, ownEnd);
+}
+
+QString steadyClientWords(const BranchComparison &comparison)
+{
+    return ComparisonWords::tr("Both figures are those of an extra client, which writes and reads "
+                               "in turn, at most every %1, and tries the next server after %2. A "
+                               "count of violations includes its commands.")
+        .arg(lengthWords(SteadyClient::kInterval),
+             comparison.differsInClientTimeout()
+                 ? ComparisonWords::tr("the clients' timeout of each branch")
+                 : lengthWords(SteadyClient::kTimeout));
 }
 
 QStringList verdictSentences(const BranchComparison &comparison, const ComparisonTrials &trials)
 {
-    if (!trials.areValid()) {
-        std::set<TimedLine> all = trials.parent.unrepeatable;
-        all.insert(trials.branch.unrepeatable.begin(), trials.branch.unrepeatable.end());
-        QStringList actions;
-        for (const auto &[at, words] : all)
-            actions << timedWords(at, QString::fromStdString(words));
-        return {
-            ComparisonWords::tr("There is no verdict. Other runs have other messages, so they "
-                                "cannot repeat %1. Branch off after that, or cut a link instead.")
-                .arg(shortListWords(actions, 3))};
-    }
+    if (const QString reason = noVerdictReason(comparison, trials); !reason.isEmpty())
+        return {reason};
     if (trials.branch.runs < kFewestJudgedRuns)
         return {};
     QStringList lacking;
@@ -207,28 +282,24 @@ QStringList verdictSentences(const BranchComparison &comparison, const Compariso
                                          "parent.")
                          .arg(QString::number(trials.branch.violatedRuns),
                               QString::number(trials.parent.violatedRuns));
-    sentences << ComparisonWords::tr("Time without a leader: %1.")
-                     .arg(verdictWords(verdictOn(trials.branch.timeWithoutLeader,
-                                                 trials.parent.timeWithoutLeader)));
-    if (comparesWaits(comparison, trials))
-        sentences << ComparisonWords::tr("Longest wait: %1.")
-                         .arg(verdictWords(
-                             verdictOn(trials.branch.longestWait, trials.parent.longestWait)));
+    sentences
+        << ComparisonWords::tr("Longest wait: %1.").arg(verdictWords(waitVerdictOf(trials)))
+        << ComparisonWords::tr("Answered commands: %1.").arg(verdictWords(answerVerdictOf(trials)));
     return sentences;
 }
 
 QStringList caveatSentences(const BranchComparison &comparison, const ComparisonTrials &trials)
 {
-    if (!trials.areValid() || trials.branch.runs < kFewestJudgedRuns)
+    if (!canBeJudged(comparison, trials) || trials.branch.runs < kFewestJudgedRuns)
         return {};
-    QStringList sentences = firstSentencesOf(leaderHitSentences(comparison, trials))
-                            + firstSentencesOf(refusalSentences(trials));
-    const auto isOftenOpen = [&](const BranchTrials &side) {
-        const std::size_t open =
-            std::max(Distribution(side.timeWithoutLeader.finished()).notReached(),
-                     comparesWaits(comparison, trials)
-                         ? Distribution(side.longestWait.finished()).notReached()
-                         : 0);
+    QStringList sentences;
+    if (comparison.differsInClientLink())
+        sentences << ComparisonWords::tr("The two differ in a client's link. That is not measured, "
+                                         "because the extra client has links of its own.");
+    sentences << firstSentencesOf(leaderHitSentences(comparison, trials))
+              << firstSentencesOf(refusalSentences(trials));
+    const auto isOftenOpen = [](const BranchTrials &side) {
+        const std::size_t open = Distribution(side.longestWait.finished()).notReached();
         return shareOf(open, side) > kNotableShare / 2;
     };
     if (isOftenOpen(trials.parent) || isOftenOpen(trials.branch))
@@ -236,13 +307,6 @@ QStringList caveatSentences(const BranchComparison &comparison, const Comparison
                          "Some runs still wait at %1 s, and cannot count as better. "
                          "To compare a longer time, let this branch run on.")
                          .arg(clockWords(comparison.to()));
-    if (comparesWaits(comparison, trials))
-        sentences << ComparisonWords::tr("The waits are those of your commands, at their times. "
-                                         "Other commands may wait longer.");
-    if (comparison.hasExternalCommands())
-        sentences << ComparisonWords::tr(
-            "External clients cannot try again in these runs, so their "
-            "waits are left out.");
     return sentences;
 }
 

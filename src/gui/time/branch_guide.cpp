@@ -160,7 +160,6 @@ void BranchGuide::updateCommandsAndNotice()
     if (!live.branches || live.branches->parent() == nullptr)
         obstacle = tr("go back in time and act there first");
     m_commands->allow(CommandId::BackToParent, obstacle);
-    m_commands->allow(CommandId::CompareBranch, obstacle);
     if (obstacle.isEmpty() && !live.hasLaterActions)
         obstacle = live.hasUnplayedScript ? tr("a script is playing")
                                           : tr("none comes after this branch's last action");

@@ -60,7 +60,7 @@ Chronicler::Chronicler(Scene scene, Instant now, Index committed)
 }
 
 Chronicler::Chronicler(Scene scene, const Timeline &before, std::uint64_t moment)
-    : m_scene(std::move(scene)), m_builder(before.story(), moment, before.moment(moment).at)
+    : m_scene(std::move(scene)), m_builder(before.story(), moment)
 {
     // A save that has ended in this instant may still explain the next events.
     const ClusterView earlier =
@@ -94,11 +94,6 @@ void Chronicler::copyStateFromScene()
 
 std::shared_ptr<const RunStory> Chronicler::story()
 {
-    Instant oldest = Instant::never();
-    for (const ClientView &client : m_scene.clients)
-        if (client.status.open)
-            oldest = std::min(oldest, m_clients.at(client.id.clientPlace()).commandSentAt);
-    m_builder.setOldestOpenWaitStart(oldest);
     return m_builder.publish();
 }
 

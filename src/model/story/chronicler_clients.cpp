@@ -170,8 +170,6 @@ void Chronicler::recordAnswerToClient(NodeId client, const what::Return &answer)
     fact::Answered answered{.command = fact::Excerpt::ofCommand(answer.command),
                             .latency = commandSentAt.isNever() ? Duration{} : m_now - commandSentAt,
                             .op = answer.command ? answer.command->op : 0};
-    if (!commandSentAt.isNever())
-        m_builder.add(AnsweredClientWait{commandSentAt, m_now});
     if (answer.outcome != Outcome::Ok) {
         answered.result = Kind::Unconfirmed;
     } else if (call && call->kind == Call::Kind::Get) {

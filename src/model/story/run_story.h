@@ -45,16 +45,6 @@ struct StoryStep {
     }
 };
 
-/// The time from the first sending of a client's command to its answer.
-struct AnsweredClientWait {
-    Instant from;
-    Instant to;
-
-    /// To save memory, the story omits a wait that ends within this time after the previously
-    /// stored wait. A wait that is longer than the stored one is always kept.
-    static constexpr Duration kOmissionWindow = Duration::seconds(1);
-};
-
 /// The facts, steps and working leaders of a run, as recorded by Chronicler. The object is
 /// immutable, so any thread may read it.
 class RunStory {
@@ -90,16 +80,6 @@ public:
     /// must not be empty.
     [[nodiscard]] std::size_t reignIndexAt(std::uint64_t moment) const;
 
-    /// Returns the answered waits whose start is known, in the order of their ends. To save memory,
-    /// some are omitted (see AnsweredClientWait::kOmissionWindow).
-    [[nodiscard]] const Series<AnsweredClientWait>::Published &answeredWaits() const
-    {
-        return m_answeredWaits;
-    }
-    /// Returns the time at which the oldest open client command was first sent. Only commands with
-    /// a known sending time count; returns Instant::never() if there are none.
-    [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
-
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
 
 private:
@@ -133,8 +113,6 @@ private:
     std::vector<RetryCount> m_openRetries;
     std::shared_ptr<const StoryMemory> m_initialMemory;
     Series<Reign>::Published m_reigns;
-    Series<AnsweredClientWait>::Published m_answeredWaits;
-    Instant m_oldestOpenWaitStart = Instant::never();
     std::size_t m_stepCount = 0;
     std::size_t m_bytes = 0;
 };

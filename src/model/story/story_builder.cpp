@@ -59,12 +59,9 @@ StoryBuilder::StoryBuilder(StoryMemory initialMemory)
 {
 }
 
-StoryBuilder::StoryBuilder(const RunStory &before, std::uint64_t moment, Instant at)
+StoryBuilder::StoryBuilder(const RunStory &before, std::uint64_t moment)
     : m_initialMemory(before.m_initialMemory),
-      m_reigns(before.m_reigns, before.reignIndexAt(moment) + 1),
-      m_answeredWaits(before.m_answeredWaits,
-                      before.m_answeredWaits.countWhile(
-                          [at](const AnsweredClientWait &wait) { return wait.to <= at; }))
+      m_reigns(before.m_reigns, before.reignIndexAt(moment) + 1)
 {
     const std::size_t last = before.pageBefore(moment + 1);
     const std::size_t shared = last - last % kPagesPerMemoryCopy;
@@ -143,24 +140,6 @@ void StoryBuilder::add(const Reign &reign)
     m_reigns.push(reign);
 }
 
-void StoryBuilder::add(const AnsweredClientWait &wait)
-{
-    if (!m_answeredWaits.empty()) {
-        const AnsweredClientWait &last = m_answeredWaits.back();
-        if (wait.to - wait.from <= last.to - last.from
-            && wait.to < last.to + AnsweredClientWait::kOmissionWindow)
-            return;
-    }
-    m_cachedPublishedStory.reset();
-    m_answeredWaits.push(wait);
-}
-
-void StoryBuilder::setOldestOpenWaitStart(Instant since)
-{
-    if (std::exchange(m_oldestOpenWaitStart, since) != since)
-        m_cachedPublishedStory.reset();
-}
-
 void StoryBuilder::append(StoryFact fact)
 {
     m_cachedPublishedStory.reset();
@@ -189,10 +168,8 @@ std::shared_ptr<const RunStory> StoryBuilder::publish()
     story->m_stepCount = m_memory.stepCount;
     story->m_initialMemory = m_initialMemory;
     story->m_reigns = m_reigns.publish();
-    story->m_answeredWaits = m_answeredWaits.publish();
-    story->m_oldestOpenWaitStart = m_oldestOpenWaitStart;
-    story->m_bytes = m_pageBytes + m_pages.bytes() + m_reigns.bytes() + m_answeredWaits.bytes()
-                     + m_openPage.size() * sizeof(StoryFact);
+    story->m_bytes =
+        m_pageBytes + m_pages.bytes() + m_reigns.bytes() + m_openPage.size() * sizeof(StoryFact);
     m_cachedPublishedStory = std::move(story);
     return m_cachedPublishedStory;
 }

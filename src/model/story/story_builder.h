@@ -12,16 +12,13 @@ namespace flotilla {
 class StoryBuilder {
 public:
     explicit StoryBuilder(StoryMemory initialMemory);
-    /// Continues the story `before` right after `moment`, whose time is `at`.
-    StoryBuilder(const RunStory &before, std::uint64_t moment, Instant at);
+    /// Continues the story `before` right after `moment`.
+    StoryBuilder(const RunStory &before, std::uint64_t moment);
 
     /// Adds `facts`, which belong to one moment, and clears the vector. `maxDepth` is the highest
     /// StoryFact::CaptionDepth that they may get.
     void add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth maxDepth);
     void add(const Reign &reign);
-    void add(const AnsweredClientWait &wait);
-    /// Sets the value of RunStory::oldestOpenWaitStart().
-    void setOldestOpenWaitStart(Instant since);
 
     [[nodiscard]] const StoryMemory &memory() const { return m_memory; }
     [[nodiscard]] const Series<Reign> &reigns() const { return m_reigns; }
@@ -36,8 +33,6 @@ private:
     RunStory::Pages m_pages;
     std::vector<StoryFact> m_openPage;
     Series<Reign> m_reigns;
-    Series<AnsweredClientWait> m_answeredWaits;
-    Instant m_oldestOpenWaitStart = Instant::never();
     std::size_t m_pageBytes = 0;
     /// The cached result of publish(); null after a change.
     std::shared_ptr<const RunStory> m_cachedPublishedStory;

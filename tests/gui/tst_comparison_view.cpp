@@ -43,7 +43,7 @@ Action switching(std::optional<bool> OptionsChange::*option, bool isOn)
 } // namespace
 
 /// A row of the panel Branches claims only what its run shows, and a comparison what many runs show.
-class TestBranchFigures : public QObject {
+class TestComparisonView : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         QStandardPaths::setTestModeEnabled(true);
         QCoreApplication::setOrganizationName(QStringLiteral("flotilla-test"));
-        QCoreApplication::setApplicationName(QStringLiteral("tst_branch_figures"));
+        QCoreApplication::setApplicationName(QStringLiteral("tst_comparison_view"));
         QSettings().clear();
         m_user = std::make_unique<StoryTeller>();
         QVERIFY(m_user->isReady());
@@ -62,19 +62,22 @@ private Q_SLOTS:
     {
         branch(kOneCrash, 800, switching(&OptionsChange::checkQuorum, true));
         m_user->playFor(Duration::seconds(1));
-        QTRY_COMPARE(figures(), u"No leader: 0 ms\nLongest wait: none");
         compare();
         QCOMPARE(m_user->textOf("comparisonDifferences"),
                  u"Only here: “turn on check quorum” at 0.800 s.\n"
-                 u"Only in the parent: “crash S3” at 1.000 s.\n"
-                 u"Their commands differ, so no wait is compared.");
-        QCOMPARE(verdict(), u"Without “crash S3” at 1.000 s:\nTime without a leader: better.");
+                 u"Only in the parent: “crash S3” at 1.000 s.");
+        QVERIFY(m_user->textOf("comparisonCommands")
+                    .startsWith(u"In your own runs, only the parent has committed x=1. The parent "
+                                u"ends at 2.000 s, and this branch at 1.8"));
+        QVERIFY2(verdict().startsWith(u"Without “crash S3” at 1.000 s:\nLongest wait: better."),
+                 qPrintable(verdict()));
         StoryTeller::clickOn(m_user->part("comparisonRepeatButton"), {5, 5});
         QTRY_COMPARE_WITH_TIMEOUT(verdict(),
-                                  u"Time without a leader: no clear difference.\n"
-                                  u"Longest wait: no clear difference.",
+                                  u"Longest wait: no clear difference.\n"
+                                  u"Answered commands: no clear difference.",
                                   kComparisonMillis);
         QVERIFY(m_user->part("comparisonRepeatButton") == nullptr);
+        QVERIFY(m_user->part("comparisonCommands") == nullptr);
         Q_EMIT m_user->link().goToBranchRequested(1);
         QTRY_VERIFY(tree()->isVisible());
     }
@@ -111,7 +114,7 @@ private Q_SLOTS:
         branch(kFlapping, 1430, set);
         m_user->command(CommandId::RepeatActions);
         compare();
-        QCOMPARE(verdict().section(u'\n', -1), QStringLiteral("Longest wait: %1.").arg(expected));
+        QCOMPARE(verdict().section(u'\n', 0, 0), QStringLiteral("Longest wait: %1.").arg(expected));
     }
 
     void aWaitWithoutEndIsTheWorseOne()
@@ -122,7 +125,84 @@ private Q_SLOTS:
                3100, act::Transfer{Names::serverId(2), Names::serverId(1)});
         m_user->command(CommandId::RepeatActions);
         compare();
-        QCOMPARE(verdict(), u"Time without a leader: better.\nLongest wait: better.");
+        QCOMPARE(verdict(), u"Longest wait: better.\nAnswered commands: better.");
+    }
+
+    void fasterReadsAreMoreAnswers()
+    {
+        OptionsChange leases;
+        leases.checkQuorum = true;
+        leases.read = ReadBy::Lease;
+        branch("cluster 3 seed=12\nclient C1\nat 3s\n", 900, act::Set{{}, leases});
+        compare();
+        QCOMPARE(verdict(), u"Longest wait: no clear difference.\nAnswered commands: better.");
+        const QString figures = m_user->part("comparisonAnswers")->accessibleDescription();
+        QVERIFY2(figures.contains(QRegularExpression(QStringLiteral(
+                     "(?s)parent\nhalf.at.least.5\\d.*here\nhalf.at.least.[67]\\d"))),
+                 qPrintable(figures));
+    }
+
+    void theButtonComparesTheHighlightedBranch()
+    {
+        branch(kOneCrash, 800, switching(&OptionsChange::preVote, true));
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        QTRY_VERIFY(row(1).data(BranchesModel::IsCurrentRole).toBool());
+        m_user->window().cursor().lookAt(Instant{700'000});
+        m_user->act(switching(&OptionsChange::checkQuorum, true));
+        QTRY_VERIFY(row(3).data(BranchesModel::IsCurrentRole).toBool());
+        tree()->setCurrentIndex(row(1));
+        QVERIFY(!m_user->window().commands()[CommandId::CompareBranch]->isEnabled());
+        tree()->setCurrentIndex(row(2));
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY(m_user->textOf("comparisonHeading").startsWith(u"“turn on pre-vote” against"));
+        QVERIFY(m_user->textOf("comparisonDifferences").contains(u"pre-vote"));
+    }
+
+    /// S3 is already down in the branch, so its later crash cannot be repeated.
+    void repeatIsNotOfferedForActionsThatItSkips()
+    {
+        branch("cluster 5 seed=12\nat 900ms\nisolate S1\nat 1s\ncrash S3\nat 2s\n", 800,
+               act::Crash{Names::serverId(2)});
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY(m_user->part("comparisonRepeatButton") != nullptr);
+        m_user->command(CommandId::RepeatActions);
+        QTRY_VERIFY(m_user->part("comparisonWaits") != nullptr
+                    && !m_user->textOf("comparisonDifferences").contains(u"S1"));
+        QVERIFY(m_user->live().hasLaterActions);
+        QVERIFY(m_user->part("comparisonRepeatButton") == nullptr);
+    }
+
+    /// The transfer avoids the stall of S3. It also makes S1 the leader, which crashes at the end.
+    void onlyHitsOnTheWorseSideRaiseADoubt()
+    {
+        branch("cluster 5 seed=12\nat 700ms\ndisk S3 delay=400ms blocking=on\n"
+               "at 2s\ncrash S1\nat 2001ms\n",
+               600, act::Transfer{Names::serverId(2), Names::serverId(0)});
+        m_user->command(CommandId::RepeatActions);
+        compare();
+        QVERIFY2(verdict().startsWith(u"Longest wait: better."), qPrintable(verdict()));
+        const QString caveats = m_user->textOf("comparisonCaveats");
+        QVERIFY2(caveats.contains(u"the whole cause") && !caveats.contains(u"crash S1"),
+                 qPrintable(caveats));
+    }
+
+    void aClientsLinkIsNotMeasured()
+    {
+        branch("cluster 3 seed=12\nclient C1\nat 1s\n", 800,
+               act::SetLink{Names::clientId(0), Names::serverId(2), false, false});
+        compare();
+        QVERIFY(m_user->textOf("comparisonCaveats").contains(u"That is not measured"));
+    }
+
+    void aRunWithAllClientsGetsNoVerdict()
+    {
+        QByteArray scenario = "cluster 3\n";
+        for (std::size_t number = 1; number <= kMaxClients; ++number)
+            scenario += "client C" + QByteArray::number(qulonglong{number}) + '\n';
+        branch(scenario + "at 1s\n", 800, switching(&OptionsChange::preVote, true));
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY(verdict().endsWith(u"a run can have at most 32."));
+        QVERIFY(m_user->part("comparisonWaits") == nullptr);
     }
 
     void anActionOnASingleMessageGetsNoVerdict()
@@ -148,6 +228,9 @@ private Q_SLOTS:
         QTRY_VERIFY(
             row(2).data(BranchesModel::ViolationRole).toString().contains(u"is violated at"));
         QCOMPARE(row(1).data(BranchesModel::ViolationRole).toString(), QString());
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        QTRY_VERIFY(row(1).data(BranchesModel::IsCurrentRole).toBool());
+        tree()->setCurrentIndex(row(2)); // Returning to this branch opens "Why?" first.
         compare();
         QVERIFY2(verdict().startsWith(u"Safety is violated in"), qPrintable(verdict()));
     }
@@ -161,19 +244,6 @@ private Q_SLOTS:
         Q_EMIT m_user->link().luckRequested(*waitForLeader(live.timeline, live.moment()));
         const auto *luck = m_user->window().side().whyPanel()->findChild<LuckView *>();
         QTRY_VERIFY(luck->histograms().words().contains(u"Compare with its parent"));
-    }
-
-    void figuresThatTheEndOfTheRangeCutsAreNotFinal()
-    {
-        OptionsChange slow;
-        slow.electionTimeout = {Duration::seconds(1), Duration::seconds(2)};
-        branch("cluster 5 seed=12\nclient C1 retry=all\nat 1s\nisolate S5\nat 1500ms\npause S3\n"
-               "call C1 put order 17\nat 2500ms\nresume S3\nat 3s\nheal\ncall C1 put paid 17\n"
-               "at 3900ms\n",
-               636, act::Set{{}, slow});
-        m_user->command(CommandId::RepeatActions);
-        QTRY_VERIFY2(figures().contains(u"No leader: over 1."), qPrintable(figures()));
-        QVERIFY2(figures().contains(u"Longest wait: at least 1.0"), qPrintable(figures()));
     }
 
     void theRowNamesAWorkingLeaderOfAnOlderTerm()
@@ -237,14 +307,10 @@ private:
         return qobject_cast<BranchesModel *>(tree()->model())->indexOf(id);
     }
     [[nodiscard]] QString title() const { return row(2).data().toString(); }
-    [[nodiscard]] QString figures() const
-    {
-        return row(2).data(BranchesModel::FiguresRole).toStringList().join(u'\n');
-    }
 
     std::unique_ptr<StoryTeller> m_user;
 };
 
 // CI also runs this test under the sanitizers.
-QTEST_MAIN(TestBranchFigures)
-#include "tst_branch_figures.moc"
+QTEST_MAIN(TestComparisonView)
+#include "tst_comparison_view.moc"
