@@ -466,6 +466,22 @@
         <source>%1 %2 times</source>
         <translation>%1（%2 次）</translation>
     </message>
+    <message>
+        <source>No short way was found to commit entry %1.</source>
+        <translation>没有找到提交条目 %1 的简短办法。</translation>
+    </message>
+    <message>
+        <source>No short way was found to make %1 the leader.</source>
+        <translation>没有找到让 %1 成为领导者的简短办法。</translation>
+    </message>
+    <message>
+        <source>No short way was found to let %1 catch up.</source>
+        <translation>没有找到让 %1 追上的简短办法。</translation>
+    </message>
+    <message>
+        <source>No short way was found to get a reply for %1.</source>
+        <translation>没有找到让 %1 得到回复的简短办法。</translation>
+    </message>
 </context>
 <context>
     <name>AppendReplyCase</name>
@@ -797,33 +813,6 @@
     <message>
         <source>A browser cannot start or reach etcd. Use the desktop program.</source>
         <translation>浏览器无法启动或连接 etcd。请使用桌面程序。</translation>
-    </message>
-</context>
-<context>
-    <name>BranchFigures</name>
-    <message>
-        <source>Longest wait: %1</source>
-        <translation>最长等待：%1</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <translation>超过 %1</translation>
-    </message>
-    <message>
-        <source>No leader: %1</source>
-        <translation>无领导者：%1</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
-    </message>
-    <message>
-        <source>%1 is violated at %2 s</source>
-        <translation>%2 秒时违反了%1</translation>
     </message>
 </context>
 <context>
@@ -1316,14 +1305,6 @@
         <translation>只在父分支中：%1。</translation>
     </message>
     <message>
-        <source>Their commands differ, so no wait is compared.</source>
-        <translation>两者发送的命令不同，因此不比较等待时间。</translation>
-    </message>
-    <message>
-        <source>The two have the same actions.</source>
-        <translation>两者的操作相同。</translation>
-    </message>
-    <message>
         <source>There is no verdict. Other runs have other messages, so they cannot repeat %1. Branch off after that, or cut a link instead.</source>
         <translation>无法给出结论。其他运行的消息不同，因此无法重复%1。请在那之后创建分支，或改为断开链路。</translation>
     </message>
@@ -1336,10 +1317,6 @@
         <translation>此分支有 %1 次运行违反安全性质，父分支有 %2 次。</translation>
     </message>
     <message>
-        <source>Time without a leader: %1.</source>
-        <translation>没有领导者的时间：%1。</translation>
-    </message>
-    <message>
         <source>Longest wait: %1.</source>
         <translation>最长等待：%1。</translation>
     </message>
@@ -1348,12 +1325,48 @@
         <translation>有些运行在 %1 秒时仍在等待，不能算作更好。要比较更长的时间，请让此分支继续运行。</translation>
     </message>
     <message>
-        <source>External clients cannot try again in these runs, so their waits are left out.</source>
-        <translation>外部客户端在这些运行中无法重试，因此不计它们的等待。</translation>
+        <source>There is no verdict. The comparison needs one more client, and a run can have at most %1.</source>
+        <translation>无法给出结论。比较需要再添加一个客户端，而一次运行最多只能有 %1 个。</translation>
     </message>
     <message>
-        <source>The waits are those of your commands, at their times. Other commands may wait longer.</source>
-        <translation>这些等待时间属于你的命令，且取决于它们的发送时刻。其他命令可能等得更久。</translation>
+        <source>There is no verdict, because no time has passed since the branches parted. Let this branch run on.</source>
+        <translation>无法给出结论，因为两个分支分开后时间还没有推进。请让此分支继续运行。</translation>
+    </message>
+    <message>
+        <source>Apart from commands, the two have the same actions.</source>
+        <translation>除命令之外，两者的操作相同。</translation>
+    </message>
+    <message>
+        <source>In your own runs, only the parent has committed %1, and only this branch %2.</source>
+        <translation>在你自己的运行中，只有父分支提交了 %1，只有此分支提交了 %2。</translation>
+    </message>
+    <message>
+        <source>In your own runs, only the parent has committed %1.</source>
+        <translation>在你自己的运行中，只有父分支提交了 %1。</translation>
+    </message>
+    <message>
+        <source>In your own runs, only this branch has committed %1.</source>
+        <translation>在你自己的运行中，只有此分支提交了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 The parent ends at %2 s, and this branch at %3 s.</source>
+        <translation>%1父分支结束于 %2 秒，此分支结束于 %3 秒。</translation>
+    </message>
+    <message>
+        <source>Both figures are those of an extra client, which writes and reads in turn, at most every %1, and tries the next server after %2. A count of violations includes its commands.</source>
+        <translation>两项指标都来自一个额外的客户端：它交替写入和读取，最快每 %1 一次，并在 %2 之后改试下一台服务器。违反安全性质的次数也计入它的命令。</translation>
+    </message>
+    <message>
+        <source>the clients&apos; timeout of each branch</source>
+        <translation>各分支的客户端超时</translation>
+    </message>
+    <message>
+        <source>Answered commands: %1.</source>
+        <translation>得到回复的命令：%1。</translation>
+    </message>
+    <message>
+        <source>The two differ in a client&apos;s link. That is not measured, because the extra client has links of its own.</source>
+        <translation>两者在某个客户端的链路上有差别。这一点不会被测量，因为额外的客户端有自己的链路。</translation>
     </message>
 </context>
 <context>
@@ -6407,6 +6420,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>The other runs repeat your actions, such as this one, %2 into the wait: %1.</source>
         <translation>其他运行会重复你的操作，例如等待开始 %2 后的这一个：%1。</translation>
     </message>
+    <message>
+        <source>Usual: %1 of %2 other runs took about as long.</source>
+        <translation>正常：其他 %2 次运行中有 %1 次用时相近。</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -9146,6 +9163,26 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>another ending from here: page %1</source>
         <translation>从这里开始的另一种结局：第 %1 页</translation>
+    </message>
+    <message>
+        <source>half at least %1</source>
+        <translation>一半至少为 %1</translation>
+    </message>
+    <message>
+        <source>9 of 10 at least %1</source>
+        <translation>九成至少为 %1</translation>
+    </message>
+    <message>
+        <source>the fewest %1</source>
+        <translation>最少 %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs had %3</source>
+        <translation>%2 次运行中有 %1 次为 %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs had %3 to %4</source>
+        <translation>%2 次运行中有 %1 次为 %3 到 %4</translation>
     </message>
 </context>
 <context>
@@ -13841,6 +13878,18 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>The link from %1 to %2 is cut</source>
         <translation>从 %1 到 %2 的链路已断开</translation>
     </message>
+    <message>
+        <source>The members are changing. Old voters that are running: %1 of %2; their majority needs %3</source>
+        <translation>成员正在变更。%2 个旧投票者中有 %1 个在运行，其多数派需要 %3 个</translation>
+    </message>
+    <message>
+        <source>The members are changing. New voters that are running: %1 of %2; their majority needs %3</source>
+        <translation>成员正在变更。%2 个新投票者中有 %1 个在运行，其多数派需要 %3 个</translation>
+    </message>
+    <message>
+        <source>Voters that are running: %1 of %2; a majority needs %3</source>
+        <translation>%2 个投票者中有 %1 个在运行，多数派需要 %3 个</translation>
+    </message>
 </context>
 <context>
     <name>Wording</name>
@@ -15775,10 +15824,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>与父分支比较(&amp;C)</translation>
     </message>
     <message>
-        <source>Play this branch and the one that it started from 1,000 times each, and judge your change</source>
-        <translation>把此分支和它的父分支各运行 1,000 次，评判你的修改</translation>
-    </message>
-    <message>
         <source>Crash, and lose its &amp;messages in flight</source>
         <translation>崩溃，并丢失它在途中的消息(&amp;M)</translation>
     </message>
@@ -15793,6 +15838,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Save the story and its endings as a PDF, with a page for each step and bookmark</source>
         <translation>把故事及其各种结局保存为 PDF，每个步骤和书签各占一页</translation>
+    </message>
+    <message>
+        <source>Switch to the selected branch, and judge its change by 1,000 runs of it and of its parent</source>
+        <translation>切换到选中的分支，把它和父分支各运行 1,000 次，评判它的修改</translation>
     </message>
 </context>
 <context>
@@ -15916,10 +15965,6 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Trying what would help …</source>
         <translation>正在尝试什么操作有帮助…</translation>
-    </message>
-    <message>
-        <source>No short way was found.</source>
-        <translation>没有找到简短的办法。</translation>
     </message>
     <message>
         <source>Do all of this</source>
@@ -16219,6 +16264,10 @@ Double-click: continue this branch</source>
         <source>%1 committed</source>
         <translation>已提交 %1 条</translation>
     </message>
+    <message>
+        <source>%1 is violated at %2 s</source>
+        <translation>%2 秒时违反了%1</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::BranchesPanel</name>
@@ -16235,8 +16284,16 @@ Double-click: continue this branch</source>
         <translation>双击一个分支即可继续运行它。</translation>
     </message>
     <message>
-        <source>These single runs cover different times. To judge a change, compare many runs.</source>
-        <translation>这些单次运行的时间范围不同。要评判一项修改，请比较多次运行。</translation>
+        <source>go back in time and act there first</source>
+        <translation>请先回到较早的时刻并在那里操作</translation>
+    </message>
+    <message>
+        <source>the original run has no parent; select another branch</source>
+        <translation>原来的运行没有父分支；请选择另一个分支</translation>
+    </message>
+    <message>
+        <source>To judge a change, select its branch and compare it.</source>
+        <translation>要评判一项修改，请选中它的分支并进行比较。</translation>
     </message>
 </context>
 <context>
@@ -16608,10 +16665,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::ComparisonView</name>
     <message>
-        <source>Histograms of the time without a leader</source>
-        <translation>没有领导者的时间的直方图</translation>
-    </message>
-    <message>
         <source>Histograms of the longest wait</source>
         <translation>最长等待的直方图</translation>
     </message>
@@ -16632,24 +16685,32 @@ Double-click: continue this branch</source>
         <translation>目前 %3 次运行，从 %1 到 %2 秒。</translation>
     </message>
     <message>
-        <source>%1 of %2 had not ended at %3 s</source>
-        <translation>%2 次中有 %1 次在 %3 秒时尚未结束</translation>
-    </message>
-    <message>
-        <source>No leader, parent</source>
-        <translation>没有领导者，父分支</translation>
-    </message>
-    <message>
-        <source>No leader, here</source>
-        <translation>没有领导者，此分支</translation>
-    </message>
-    <message>
         <source>Longest wait, parent</source>
         <translation>最长等待，父分支</translation>
     </message>
     <message>
         <source>Longest wait, here</source>
         <translation>最长等待，此分支</translation>
+    </message>
+    <message>
+        <source>Histograms of the answered commands</source>
+        <translation>得到回复的命令数的直方图</translation>
+    </message>
+    <message>
+        <source>“%1” against its parent “%2”</source>
+        <translation>“%1”与其父分支“%2”相比</translation>
+    </message>
+    <message>
+        <source>Answered commands, parent</source>
+        <translation>得到回复的命令，父分支</translation>
+    </message>
+    <message>
+        <source>Answered commands, here</source>
+        <translation>得到回复的命令，此分支</translation>
+    </message>
+    <message>
+        <source>%1 of %2 still waited at %3 s (median so far: %4)</source>
+        <translation>%2 次中有 %1 次在 %3 秒时仍在等待（已等待时间的中位数：%4）</translation>
     </message>
 </context>
 <context>
