@@ -26,7 +26,6 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
     }
     branch.course = std::make_shared<const BranchCourse>(std::move(course));
     const ClusterView view = timeline.at(timeline.end() - 1);
-    branch.timeline = timeline;
     branch.end = timeline.frontier();
     branch.committed = std::max(branch.committed, highestCommitOf(view.servers));
     describeLeader(branch, view);

@@ -5,6 +5,7 @@
 #include "gui/time/bookmarks.h"
 #include "gui/time/time_cursor.h"
 #include "gui/ways_to_open.h"
+#include "session/branch_course.h"
 #include "session/session.h"
 
 #include <QApplication>
@@ -89,8 +90,7 @@ public:
     {
         std::cout << live().branches->current;
         for (const BranchFacts &branch : live().branches->all) {
-            const bool isCurrent = branch.id == live().branches->current;
-            const Timeline &timeline = isCurrent ? live().timeline : branch.timeline;
+            const Timeline timeline = courseOf(live(), branch.id).timeline;
             std::cout << '\t' << branch.id << '|' << branch.name.toStdString();
             timeline.forEachMarked(0, timeline.end(), Mark::Act, [&](const Moment &action) {
                 std::cout << '|' << action.at.micros << ' ' << int{action.who.value} << ' '

@@ -4,6 +4,7 @@
 #include "gui/base/words.h"
 #include "gui/widgets/plain_tip.h"
 #include "model/story/run_story.h"
+#include "session/branch_course.h"
 #include "session/branch_leader.h"
 
 #include <QLocale>
@@ -17,7 +18,7 @@ namespace {
 BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
 {
     const ClusterView &view = *live.view;
-    facts.timeline = live.timeline;
+    facts.course = std::make_shared<const BranchCourse>(courseOf(live, facts.id));
     facts.end = view.now;
     facts.committed = highestCommitOf(view.servers);
     describeLeader(facts, view);
@@ -27,7 +28,7 @@ BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
 /// Returns a line that names the first safety violation of `branch`, or "" if it has none.
 QString branchViolationLine(const BranchFacts &branch)
 {
-    const Timeline &timeline = branch.timeline;
+    const Timeline &timeline = branch.course->timeline;
     const auto moment =
         timeline.isEmpty() ? std::nullopt : timeline.next(timeline.first(), Mark::Violation);
     QString line;

@@ -30,8 +30,6 @@ struct BranchFacts {
     Index committed;     ///< the highest
     /// Of a branch that Flotilla has made up, such as one of "Was that luck?": the user's own. Not stored.
     int own = 0;
-    /// The branch as it was left; empty if it has never been left. Not stored.
-    Timeline timeline = {};
     /// Has a value if `cause` is a setting that the branch no longer has. The value is the setting
     /// that names the branch instead, in the scenario language, or "" if there is none. Not stored.
     std::optional<QString> causeReplacement = {};
