@@ -16709,8 +16709,8 @@ Double-click: continue this branch</source>
         <translation>得到回复的命令，此分支</translation>
     </message>
     <message>
-        <source>%1 of %2 still waited at %3 s (median so far: %4)</source>
-        <translation>%2 次中有 %1 次在 %3 秒时仍在等待（已等待时间的中位数：%4）</translation>
+        <source>%1 of %2 still waited at %3 s, half of them for at least %4</source>
+        <translation>%2 次中有 %1 次到 %3 s 仍在等待，其中一半已等待至少 %4</translation>
     </message>
 </context>
 <context>

@@ -24,7 +24,7 @@ Histograms::Row longestWaitRow(const QString &title, const FigureSamples &waits,
         if (!waits.finished()[run])
             open.push_back(waits.lowerBounds()[run]);
     const QString unfinished =
-        ComparisonView::tr("%1 of %2 still waited at %3 s (median so far: %4)")
+        ComparisonView::tr("%1 of %2 still waited at %3 s, half of them for at least %4")
             .arg(QString::number(open.size()), QString::number(waits.finished().size()),
                  clockWords(end), lengthWords(Distribution(open).within(500).value_or(Duration{})));
     return {.title = title,
