@@ -110,7 +110,10 @@ qreal SlidePainter::commonTitleSize() const
 
 StageLayout SlidePainter::layoutOf(std::size_t number) const
 {
-    return stageLayoutWithin(m_layout, m_pages[number].view, m_theme, m_options);
+    StageLayout layout = stageLayoutWithin(m_layout, m_pages[number].view, m_theme, m_options);
+    // The discs of a few servers are large. Texts that fill them would touch each other in Chinese.
+    layout.circle.isEnlarged = layout.circle.isEnlarged && m_fullestView.servers.size() > 5;
+    return layout;
 }
 
 void SlidePainter::paint(QPainter &painter, std::size_t number)
