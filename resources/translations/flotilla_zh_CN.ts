@@ -1313,10 +1313,6 @@
         <translation>在没有%1的情况下：</translation>
     </message>
     <message>
-        <source>Safety is violated in %1 runs here, and in %2 of the parent.</source>
-        <translation>此分支有 %1 次运行违反安全性质，父分支有 %2 次。</translation>
-    </message>
-    <message>
         <source>Longest wait: %1.</source>
         <translation>最长等待：%1。</translation>
     </message>
@@ -1353,10 +1349,6 @@
         <translation>%1父分支结束于 %2 秒，此分支结束于 %3 秒。</translation>
     </message>
     <message>
-        <source>Both figures are those of an extra client, which writes and reads in turn, at most every %1, and tries the next server after %2. A count of violations includes its commands.</source>
-        <translation>两项指标都来自一个额外的客户端：它交替写入和读取，最快每 %1 一次，并在 %2 之后改试下一台服务器。违反安全性质的次数也计入它的命令。</translation>
-    </message>
-    <message>
         <source>the clients&apos; timeout of each branch</source>
         <translation>各分支的客户端超时</translation>
     </message>
@@ -1367,6 +1359,14 @@
     <message>
         <source>The two differ in a client&apos;s link. That is not measured, because the extra client has links of its own.</source>
         <translation>两者在某个客户端的链路上有差别。这一点不会被测量，因为额外的客户端有自己的链路。</translation>
+    </message>
+    <message>
+        <source>Both figures are those of an extra client, which writes and reads in turn, at most every %1, and tries the next server after %2.</source>
+        <translation>两个指标都来自一个额外的客户端：它交替写入和读取，最快每 %1 一次，并在 %2 后尝试下一台服务器。</translation>
+    </message>
+    <message>
+        <source>Safety is violated in %1 runs here, and in %2 of the parent. That includes the extra client&apos;s commands.</source>
+        <translation>此分支有 %1 次运行违反了安全性质，父分支有 %2 次。其中包括额外客户端的命令。</translation>
     </message>
 </context>
 <context>
@@ -9165,14 +9165,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>从这里开始的另一种结局：第 %1 页</translation>
     </message>
     <message>
-        <source>half at least %1</source>
-        <translation>一半至少为 %1</translation>
-    </message>
-    <message>
-        <source>9 of 10 at least %1</source>
-        <translation>九成至少为 %1</translation>
-    </message>
-    <message>
         <source>the fewest %1</source>
         <translation>最少 %1</translation>
     </message>
@@ -9183,6 +9175,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 of %2 runs had %3 to %4</source>
         <translation>%2 次运行中有 %1 次为 %3 到 %4</translation>
+    </message>
+    <message>
+        <source>half have %1 or more</source>
+        <translation>一半至少为 %1</translation>
+    </message>
+    <message>
+        <source>9 of 10 have %1 or more</source>
+        <translation>九成至少为 %1</translation>
     </message>
 </context>
 <context>
@@ -15832,16 +15832,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>让选中的服务器崩溃，并丢弃它所有尚未送达的消息</translation>
     </message>
     <message>
-        <source>Export sli&amp;des…</source>
-        <translation>导出幻灯片(&amp;D)…</translation>
-    </message>
-    <message>
         <source>Save the story and its endings as a PDF, with a page for each step and bookmark</source>
         <translation>把故事及其各种结局保存为 PDF，每个步骤和书签各占一页</translation>
     </message>
     <message>
-        <source>Switch to the selected branch, and judge its change by 1,000 runs of it and of its parent</source>
-        <translation>切换到选中的分支，把它和父分支各运行 1,000 次，评判它的修改</translation>
+        <source>Judge the change in the selected branch by 1,000 runs of it and of its parent</source>
+        <translation>把选中的分支及其父分支各运行 1,000 次，评判其中的改动</translation>
+    </message>
+    <message>
+        <source>Export sl&amp;ides…</source>
+        <translation>导出幻灯片(&amp;I)…</translation>
     </message>
 </context>
 <context>

@@ -21,8 +21,8 @@ QString statisticsTextOf(const CountSamples &sorted)
         const std::size_t runs = (sorted.size() * perMille + 999) / 1000;
         return words.arg(sorted[sorted.size() - runs]).replace(u' ', QChar::Nbsp);
     };
-    return QStringList{reachedBy(Text::tr("half at least %1"), 500),
-                       reachedBy(Text::tr("9 of 10 at least %1"), 900),
+    return QStringList{reachedBy(Text::tr("half have %1 or more"), 500),
+                       reachedBy(Text::tr("9 of 10 have %1 or more"), 900),
                        reachedBy(Text::tr("the fewest %1"), 1000)}
         .join(QStringLiteral(" · "));
 }

@@ -48,8 +48,9 @@ public:
     [[nodiscard]] Result<SessionCheckpoint> stateAt(const RunPlace &place, Backend &backend,
                                                     const Driver &driver) const;
 
-    /// Prepares to compare the current branch with its parent. Requires parentEndCheckpoint().
-    [[nodiscard]] Result<BranchComparisonPtr> comparisonWithParent(Backend &backend,
+    /// Prepares to compare the branch `id` with its parent, which must exist. Requires
+    /// Capabilities::repeats.
+    [[nodiscard]] Result<BranchComparisonPtr> comparisonWithParent(int id, Backend &backend,
                                                                    const Driver &driver) const;
     /// True if one of the first `actionCount` actions of `live` is a setting that the parent branch
     /// lacks.

@@ -2,6 +2,7 @@
 // parent, returns to the parent, and repeats the parent's later actions.
 
 #include "session/action_repeater.h"
+#include "session/branch_course.h"
 #include "session/run_history.h"
 #include "sim/pure_engine.h"
 
@@ -17,13 +18,14 @@ RunPlace placeAfterLastAction(const Engine &engine)
     return {done.size(), done.empty() ? Instant{} : done.back().at, 0};
 }
 
-/// Returns the place at which `child` forked from its parent branch. This is normally the last
-/// place that the two recordings share. But they may agree for longer, if the child began by
-/// repeating an action of the parent. The time stored in `child` is used then.
-RunPlace beginningOfChild(const BranchFacts &child, const BranchDiff &diff, const Engine &live)
+/// Returns the place at which `child`, whose recording is `actions`, forked from its parent branch.
+/// This is normally `lastCommon`, the last place that the two recordings share. But they may agree
+/// for longer, if the child began by repeating an action of the parent. The time stored in `child`
+/// is used then.
+RunPlace beginningOfChild(const BranchFacts &child, const RunPlace &lastCommon,
+                          const Recording &actions)
 {
-    return diff.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())
-                                             : diff.parting();
+    return lastCommon.at > child.parting ? firstPlaceAt(child.parting, actions) : lastCommon;
 }
 
 } // namespace
@@ -40,7 +42,7 @@ void RunHistory::addParentDiffToSnapshot(const Engine &engine, Snapshot &now)
         m_parentDiff.emplace(*parentEndCheckpoint(), engine);
     m_parentDiff->update(engine, now.timeline);
     now.behind = m_parentDiff->leftBehind();
-    now.parting = beginningOfChild(currentBranch(), *m_parentDiff, engine);
+    now.parting = beginningOfChild(currentBranch(), m_parentDiff->parting(), engine.recording());
     now.hasLaterActions = !now.hasUnplayedScript
                           && m_parentDiff->hasMissingActionFrom(placeAfterLastAction(engine).at);
 }
@@ -48,7 +50,8 @@ void RunHistory::addParentDiffToSnapshot(const Engine &engine, Snapshot &now)
 BranchArrival RunHistory::arrivalFromChildBranch(int child, const Engine &live) const
 {
     const BranchDiff diff(*m_branches.left(child)->backend, live);
-    const RunPlace began = beginningOfChild(*branches()->find(child), diff, live);
+    const RunPlace began =
+        beginningOfChild(*branches()->find(child), diff.parting(), live.recording());
     return {pointOf(live.timeline(), live.recording().size(), began), diff.leftBehind()};
 }
 
@@ -69,19 +72,36 @@ bool RunHistory::canRepeatAnAction(const BranchDiff &diff, Backend &backend,
     return repeater.report().repeatedCount > 0;
 }
 
-Result<BranchComparisonPtr> RunHistory::comparisonWithParent(Backend &backend,
+Result<BranchComparisonPtr> RunHistory::comparisonWithParent(int id, Backend &backend,
                                                              const Driver &driver) const
 {
-    const BackendCheckpointPtr parent = parentEndCheckpoint();
-    const Engine &live = *backend.engine();
-    const BranchDiff diff(*parent, live);
-    auto start = stateAt(beginningOfChild(currentBranch(), diff, live), backend, driver);
-    const auto end = start ? backend.checkpoint({}) : start.error();
-    if (!end)
-        return end.error();
+    const auto endOf = [&](int which) -> Result<SessionCheckpoint> {
+        if (const SessionCheckpoint *left = m_branches.left(which))
+            return *left;
+        return currentState(backend, driver);
+    };
+    const BranchFacts &branch = *branches()->find(id);
+    const auto end = endOf(id);
+    const auto parent = end ? endOf(branch.parent) : end.error();
+    if (!parent)
+        return parent.error();
+    const EngineState &ours = end->backend->engine->state;
+    const EngineState &theirs = parent->backend->engine->state;
+    const RunPlace lastCommon = lastCommonPlace(ours.recording, ours.names, ours.place(),
+                                                theirs.recording, theirs.names, theirs.place());
+    const RunPlace began = beginningOfChild(branch, lastCommon, ours.recording);
+    auto state = end->backend->earlierCheckpoints.stateAt(began, ours.recording);
+    if (!state)
+        return state.error();
+    auto start = std::make_shared<BackendCheckpoint>();
+    start->engine = std::make_shared<const EngineCheckpoint>(*std::move(state));
+    const bool canRepeatMore =
+        id == m_branches.current()
+        && canRepeatAnAction(BranchDiff(*parent->backend, *backend.engine()), backend, driver);
     return std::make_shared<const BranchComparison>(
-        std::make_shared<const SessionCheckpoint>(*std::move(start)), parent, *end,
-        canRepeatAnAction(diff, backend, driver));
+        std::make_shared<const SessionCheckpoint>(
+            SessionCheckpoint{std::move(start), end->driver.rewoundTo(began)}),
+        parent->backend, end->backend, canRepeatMore);
 }
 
 bool RunHistory::hasOwnSettingAmong(std::size_t actionCount, const Engine &live) const

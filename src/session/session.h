@@ -155,9 +155,9 @@ public:
     /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
     /// random values. Emits rerunsPrepared() if the wait can be replayed.
     void prepareReruns(const Wait &wait);
-    /// Prepares to compare the current branch with its parent, and emits comparisonPrepared(). Does
-    /// nothing without a parent, or without Capabilities::repeats.
-    void prepareComparison();
+    /// Prepares to compare the branch `id` with its parent, and emits comparisonPrepared(). The
+    /// current branch stays. Does nothing without a parent, or without Capabilities::repeats.
+    void prepareComparison(int id);
     /// Starts a new branch, and plays the script of `branch` in it up to ScriptedBranch::playTo.
     /// This needs Capabilities::repeats.
     void playBranch(const ScriptedBranch &branch);

@@ -193,12 +193,14 @@ void Session::prepareReruns(const Wait &wait)
     });
 }
 
-void Session::prepareComparison()
+void Session::prepareComparison(int id)
 {
-    postForCurrentRun([this](SessionRun &run) {
-        if (!run.history.parentEndCheckpoint())
+    postForCurrentRun([this, id](SessionRun &run) {
+        const Branches &branches = *run.history.branches();
+        const BranchFacts *branch = branches.find(id);
+        if (!run.can().repeats || branch == nullptr || branches.find(branch->parent) == nullptr)
             return;
-        const auto comparison = run.history.comparisonWithParent(*run.backend, run.driver);
+        const auto comparison = run.history.comparisonWithParent(id, *run.backend, run.driver);
         if (!comparison)
             return reportRefusal(comparison.error());
         Q_EMIT comparisonPrepared(*comparison);

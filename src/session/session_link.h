@@ -110,7 +110,7 @@ Q_SIGNALS:
                          bool plays);
     void checkpointRequested();
     void rerunsRequested(const flotilla::Wait &wait);
-    void comparisonRequested();
+    void comparisonRequested(int branch);
     void playBranchRequested(const flotilla::ScriptedBranch &branch);
     void goToBranchRequested(int id);
     void parentRequested();

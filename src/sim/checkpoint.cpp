@@ -1,5 +1,7 @@
 #include "sim/checkpoint.h"
 
+#include "sim/pure_engine.h"
+
 #include "core/invariant.h"
 #include "model/text/phrases.h"
 #include "sim/engine.h"
@@ -39,6 +41,21 @@ CheckpointPtr Checkpoints::nearest(const RunPlace &place) const
     const auto placeOfOne = [](const Kept &one) { return one.checkpoint->state.place(); };
     const auto after = std::ranges::upper_bound(m_all, place, {}, placeOfOne);
     return after == m_all.begin() ? nullptr : (after - 1)->checkpoint;
+}
+
+Result<EngineCheckpoint> Checkpoints::stateAt(const RunPlace &place,
+                                              const Recording &recording) const
+{
+    const CheckpointPtr from = nearest(place);
+    if (!from)
+        return Error{"this run has no reference simulation, so it cannot have branches"};
+    PureEngine there(*from);
+    auto done = there.start();
+    if (done)
+        done = replayTo(there, recording, place);
+    if (!done)
+        return done.error();
+    return there.checkpoint();
 }
 
 Checkpoints Checkpoints::upTo(const RunPlace &place) const

@@ -57,6 +57,9 @@ public:
     void add(CheckpointPtr checkpoint);
     /// The last one up to a place; null: there is none.
     [[nodiscard]] CheckpointPtr nearest(const RunPlace &place) const;
+    /// Returns the state at `place`, which it reaches by replaying the run's `recording`.
+    [[nodiscard]] Result<EngineCheckpoint> stateAt(const RunPlace &place,
+                                                   const Recording &recording) const;
     /// Those up to a place.
     [[nodiscard]] Checkpoints upTo(const RunPlace &place) const;
     [[nodiscard]] std::size_t size() const { return m_all.size(); }

@@ -137,8 +137,8 @@ private Q_SLOTS:
         compare();
         QCOMPARE(verdict(), u"Longest wait: no clear difference.\nAnswered commands: better.");
         const QString figures = m_user->part("comparisonAnswers")->accessibleDescription();
-        QVERIFY2(figures.contains(QRegularExpression(QStringLiteral(
-                     "(?s)parent\nhalf.at.least.5\\d.*here\nhalf.at.least.[67]\\d"))),
+        QVERIFY2(figures.contains(QRegularExpression(
+                     QStringLiteral("(?s)parent\nhalf.have.5\\d.*here\nhalf.have.[67]\\d"))),
                  qPrintable(figures));
     }
 
@@ -153,9 +153,29 @@ private Q_SLOTS:
         tree()->setCurrentIndex(row(1));
         QVERIFY(!m_user->window().commands()[CommandId::CompareBranch]->isEnabled());
         tree()->setCurrentIndex(row(2));
-        m_user->command(CommandId::CompareBranch);
-        QTRY_VERIFY(m_user->textOf("comparisonHeading").startsWith(u"“turn on pre-vote” against"));
+        const Snapshot before = m_user->live();
+        compare();
+        QVERIFY(m_user->textOf("comparisonHeading").startsWith(u"“turn on pre-vote” against"));
         QVERIFY(m_user->textOf("comparisonDifferences").contains(u"pre-vote"));
+        QCOMPARE(m_user->live().branches->current, 3);
+        QCOMPARE(m_user->live().runHash, before.runHash);
+
+        // The figures are the same from that branch, from its parent, and after reopening.
+        const auto figures = [this] {
+            return m_user->part("comparisonWaits")->accessibleDescription();
+        };
+        const QString fromElsewhere = figures();
+        for (const int id : {2, 1}) {
+            Q_EMIT m_user->link().goToBranchRequested(id);
+            QTRY_VERIFY(row(id).data(BranchesModel::IsCurrentRole).toBool());
+            if (id == 1)
+                reopen();
+            m_user->window().side().showPanel(CommandId::ShowBranches);
+            QTRY_VERIFY(row(2).isValid());
+            tree()->setCurrentIndex(row(2));
+            compare();
+            QCOMPARE(figures(), fromElsewhere);
+        }
     }
 
     /// S3 is already down in the branch, so its later crash cannot be repeated.

@@ -97,6 +97,16 @@ private Q_SLOTS:
         QCOMPARE(m_user->point().at, Instant{100'000});
     }
 
+    void theFileMenuHasALetterForSlidesAlone()
+    {
+        const Commands &commands = m_user->window().commands();
+        const QAction *slides = commands[CommandId::ExportSlides];
+        for (const QAction *other : commands.topMenuOf(CommandId::ExportSlides)->actions())
+            QCOMPARE(QKeySequence::mnemonic(other->text())
+                         == QKeySequence::mnemonic(slides->text()),
+                     other == slides);
+    }
+
     void aLongRunOffersTheVisibleRange()
     {
         QByteArray scenario = "cluster 3\nrun 500ms\n";

@@ -52,7 +52,7 @@ struct ComparedRun : test::Watched {
         const QObject context;
         QObject::connect(&session, &Session::comparisonPrepared, &context,
                          [&](const BranchComparisonPtr &one) { prepared = one; });
-        session.prepareComparison();
+        session.prepareComparison(last.branches->current);
         return prepared;
     }
 };

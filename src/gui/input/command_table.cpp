@@ -54,7 +54,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
      SAYS("Copy the picture of the cluster to the clipboard")},
     {COMMAND(CopyMermaid), Menu::File, 3, "", false, SAYS("Copy as Merm&aid"),
      SAYS("Copy the messages in sight as a Mermaid sequence diagram, for an issue or a README")},
-    {COMMAND(ExportSlides), Menu::File, 3, "", false, SAYS("Export sli&des…"),
+    {COMMAND(ExportSlides), Menu::File, 3, "", false, SAYS("Export sl&ides…"),
      SAYS("Save the story and its endings as a PDF, with a page for each step and bookmark")},
     {COMMAND(ExportFilm), Menu::File, 3, "Ctrl+Shift+E", false, SAYS("Export ani&mation…"),
      SAYS("Save a time range of the run as a GIF or as PNG frames")},
@@ -218,8 +218,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(RepeatActions), Menu::History, 4, "", false, SAYS("&Repeat my later actions"),
      SAYS("Do in this branch what you did later in the branch that it started from")},
     {COMMAND(CompareBranch), Menu::History, 4, "", false, SAYS("&Compare with its parent"),
-     SAYS("Switch to the selected branch, and judge its change by 1,000 runs of it and of its "
-          "parent")},
+     SAYS("Judge the change in the selected branch by 1,000 runs of it and of its parent")},
     {COMMAND(Bookmark), Menu::Time, 3, "Ctrl+D", false, SAYS("Boo&kmark this time…"),
      SAYS("Give this moment a caption, a flag on the timeline and a stop for Step, or change its "
           "caption")},

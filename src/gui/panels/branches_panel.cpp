@@ -93,14 +93,6 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     connect(m_model, &BranchesModel::renamed, link, &SessionLink::nameBranchRequested);
     commands->when(CommandId::CompareBranch, this, &BranchesPanel::compare);
     connect(link, &SessionLink::textsChanged, this, &BranchesPanel::allowComparison);
-    connect(link, &SessionLink::refused, this, [this] { m_awaitedBranch = 0; });
-    connect(link, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
-        const int awaited = std::exchange(m_awaitedBranch, 0);
-        // A branch with a violation opens "Why?". The command, given again, brings this panel back.
-        if (!isOtherRun && live.branches && live.branches->current == awaited)
-            QMetaObject::invokeMethod((*m_commands)[CommandId::CompareBranch], &QAction::trigger,
-                                      Qt::QueuedConnection);
-    });
     connect(m_comparison, &ComparisonView::closeRequested, this, [this] { showComparison(false); });
     updateCommands();
 }
@@ -110,21 +102,17 @@ const BranchFacts *BranchesPanel::branchToCompare() const
     const BranchesPtr &branches = session().live().branches;
     if (!branches)
         return nullptr;
-    const BranchFacts *marked = m_tree->isVisible() ? branches->find(markedId()) : nullptr;
+    const BranchFacts *marked = isVisible() ? branches->find(markedId()) : nullptr;
     return marked != nullptr ? marked : branches->find(branches->current);
 }
 
-/// Switches to the compared branch first, because the stage, Repeat and Play all act on the current
-/// branch, and the comparison refers to them.
 void BranchesPanel::compare()
 {
     const BranchFacts *branch = branchToCompare();
     if (branch == nullptr || branch->parent == 0)
         return;
-    if (branch->id == session().live().branches->current)
-        return showComparison(true);
-    m_awaitedBranch = branch->id;
-    Q_EMIT session().goToBranchRequested(branch->id);
+    m_comparison->setBranch(branch->id);
+    showComparison(true);
 }
 
 void BranchesPanel::allowComparison()

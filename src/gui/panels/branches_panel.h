@@ -40,7 +40,7 @@ private:
     void updateCommands();
     [[nodiscard]] QString hintText(bool isBrief) const;
     [[nodiscard]] int markedId() const;
-    /// Returns the highlighted branch while the list is visible, and otherwise the current branch.
+    /// Returns the highlighted branch while the panel is visible, and otherwise the current branch.
     /// Returns nullptr if there is no run.
     [[nodiscard]] const BranchFacts *branchToCompare() const;
 
@@ -55,8 +55,6 @@ private:
     QBoxLayout *m_foot; ///< the hint and the buttons
     Commands *m_commands;
     BranchesPtr m_branches;
-    /// The branch to compare once the session has switched to it; 0 if there is none.
-    int m_awaitedBranch = 0;
     bool m_isWhatIf = false;
 };
 

@@ -12,6 +12,8 @@
 #include <QScrollArea>
 #include <QToolButton>
 
+#include <utility>
+
 namespace flotilla {
 
 namespace {
@@ -94,6 +96,12 @@ ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *p
     connect(session, &SessionLink::comparisonPrepared, this, &ComparisonView::start);
 }
 
+void ComparisonView::setBranch(int id)
+{
+    if (std::exchange(m_branchId, id) != id)
+        forget();
+}
+
 void ComparisonView::handleSwitch(const Snapshot &next, bool isOtherRun)
 {
     forget();
@@ -107,25 +115,32 @@ void ComparisonView::requestIfOutdated()
     const Snapshot &live = m_session->live();
     if (!isVisible() || m_requestedPlace == live.livePlace || (m_requestedPlace && live.playing))
         return;
+    const bool involvesLiveRun =
+        live.branches && live.branches->find(m_branchId) != nullptr
+        && (live.branches->current == m_branchId
+            || live.branches->current == live.branches->find(m_branchId)->parent);
+    if (m_requestedPlace && !involvesLiveRun)
+        return;
     if (m_comparison && m_requestedPlace && m_requestedPlace->actions == live.livePlace.actions
         && live.livePlace.at <= m_comparison->to())
         return;
     forget();
     m_requestedPlace = live.livePlace;
-    Q_EMIT m_session->comparisonRequested();
+    Q_EMIT m_session->comparisonRequested(m_branchId);
 }
 
 void ComparisonView::start(const BranchComparisonPtr &comparison)
 {
     const BranchesPtr &branches = m_session->live().branches;
-    if (!m_requestedPlace || !branches || branches->parent() == nullptr)
+    const BranchFacts *branch = branches ? branches->find(m_branchId) : nullptr;
+    if (!m_requestedPlace || branch == nullptr || branch->parent == 0)
         return;
     m_loop.cancel();
     m_comparison = comparison;
     m_trials = {};
-    m_heading->setText(tr("“%1” against its parent “%2”")
-                           .arg(branchTitle(*branches->find(branches->current)),
-                                branchTitle(*branches->parent())));
+    m_heading->setText(
+        tr("“%1” against its parent “%2”")
+            .arg(branchTitle(*branch), branchTitle(*branches->find(branch->parent))));
     m_differences->setText(differenceSentences(*comparison).join(u'\n'));
     m_method->setText(steadyClientWords(*comparison));
     showUnlessEmpty(m_commands, committedCommandsWords(*comparison));

@@ -19,7 +19,7 @@ namespace flotilla {
 
 class HistogramView;
 
-/// Compares the current branch with its parent by replaying both under many seeds. Shows the
+/// Compares a branch with its parent by replaying both under many seeds. Shows the
 /// actions in which the two differ, a verdict, and histograms.
 ///
 /// The reruns are played only while the view is visible. The comparison restarts when the live run
@@ -32,6 +32,8 @@ public:
     /// while it would add an action to the branch.
     ComparisonView(SessionLink *session, QAction *repeat, QWidget *parent);
 
+    /// Chooses the branch to compare. It need not be the current one.
+    void setBranch(int id);
     void setTheme(const Theme &theme);
 
 Q_SIGNALS:
@@ -54,6 +56,7 @@ private:
 
     SessionLink *m_session;
     QAction *m_repeat;
+    int m_branchId = 0;
     QLabel *m_repeatHint;
     QToolButton *m_repeatButton;
     QLabel *m_heading;

@@ -255,8 +255,7 @@ QString committedCommandsWords(const BranchComparison &comparison)
 QString steadyClientWords(const BranchComparison &comparison)
 {
     return ComparisonWords::tr("Both figures are those of an extra client, which writes and reads "
-                               "in turn, at most every %1, and tries the next server after %2. A "
-                               "count of violations includes its commands.")
+                               "in turn, at most every %1, and tries the next server after %2.")
         .arg(lengthWords(SteadyClient::kInterval),
              comparison.differsInClientTimeout()
                  ? ComparisonWords::tr("the clients' timeout of each branch")
@@ -279,7 +278,7 @@ QStringList verdictSentences(const BranchComparison &comparison, const Compariso
         sentences << ComparisonWords::tr("Without %1:").arg(shortListWords(lacking, 2));
     if (trials.parent.violatedRuns + trials.branch.violatedRuns > 0)
         sentences << ComparisonWords::tr("Safety is violated in %1 runs here, and in %2 of the "
-                                         "parent.")
+                                         "parent. That includes the extra client's commands.")
                          .arg(QString::number(trials.branch.violatedRuns),
                               QString::number(trials.parent.violatedRuns));
     sentences

@@ -1,7 +1,6 @@
 #include "servers/cluster/live_cluster.h"
 
 #include "servers/data_folder/data_folder.h"
-#include "sim/pure_engine.h"
 
 namespace flotilla {
 
@@ -43,16 +42,7 @@ void LiveCluster::addCheckpoint(EngineCheckpoint checkpoint)
 
 Result<EngineCheckpoint> LiveCluster::checkpointAt(const RunPlace &place)
 {
-    const CheckpointPtr nearest = m_checkpoints.nearest(place);
-    if (!nearest)
-        return Error{"this run has no reference simulation, so it cannot have branches"};
-    PureEngine there(*nearest);
-    auto done = there.start();
-    if (done)
-        done = replayTo(there, engine().recording(), place);
-    if (!done)
-        return done.error();
-    return there.checkpoint();
+    return m_checkpoints.stateAt(place, engine().recording());
 }
 
 void LiveCluster::noteStart()

@@ -28,6 +28,10 @@ struct BackendCheckpoint {
 
     Timeline timeline;    ///< The branch's timeline when the checkpoint was made.
     CheckpointPtr engine; ///< Null without Capabilities::repeats.
+    /// Engine checkpoints of the branch, from which past states are recomputed. If this state was
+    /// taken from the branch's history, the list can also have checkpoints that come after it.
+    /// Empty without Capabilities::repeats.
+    Checkpoints earlierCheckpoints;
 };
 using BackendCheckpointPtr = std::shared_ptr<const BackendCheckpoint>;
 

@@ -11,9 +11,6 @@ namespace flotilla {
 
 /// The state from which new built-in servers continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
-    /// Engine checkpoints of the branch, from which past states are recomputed. If this state was
-    /// taken from the branch's history, the list can also have checkpoints that come after it.
-    Checkpoints earlierCheckpoints;
     std::vector<FeedLine> feed;
     Observations observations;
 
