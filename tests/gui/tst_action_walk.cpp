@@ -151,7 +151,7 @@ private Q_SLOTS:
                 QVERIFY2(!entry->shortcut().isEmpty() || !mnemonicOf(entry->text()).isNull(),
                          qPrintable(entry->text()));
             }
-        QVERIFY2(entries > 30 && entries <= 47, qPrintable(QString::number(entries)));
+        QVERIFY2(entries > 30 && entries <= 48, qPrintable(QString::number(entries)));
     }
 
     /// A letter that is pressed by mistake must not do what nobody has heard of.

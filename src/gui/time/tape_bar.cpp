@@ -64,7 +64,8 @@ void TapeBar::follow(SessionLink *session, const Commands *commands)
                                 Q_EMIT session->goToBranchRequested(id);
                             });
         }
-        menu->addSeparator();
+        if (!menu->isEmpty())
+            menu->addSeparator();
         const Timeline &timeline = session->shown().timeline;
         if (const auto wait = session->shown().can.repeats && !timeline.isEmpty()
                                   ? waitForLeader(timeline, timeline.lastUpTo(m_tape->place().at(at.x())))
