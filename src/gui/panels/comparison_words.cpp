@@ -221,10 +221,10 @@ QString committedCommandsWords(const BranchComparison &comparison)
 {
     const auto listOf = [&](ComparedSide side) {
         constexpr qsizetype kMostNamed = 3;
-        constexpr std::size_t kMostCharacters = 24;
+        constexpr std::size_t kLongestCommand = 24;
         QStringList commands;
         for (const std::string &command : comparison.commandsCommittedOnlyIn(side))
-            commands << QString::fromStdString(shownCommand(command, kMostCharacters));
+            commands << QString::fromStdString(shownCommand(command, kLongestCommand));
         return shortListWords(commands, kMostNamed);
     };
     const bool isAnyInParent = !comparison.commandsCommittedOnlyIn(ComparedSide::Parent).empty();
