@@ -41,7 +41,7 @@ is_there() { # second column of packages.sh, then the package's names
     local qt
     case $1 in
     cmake) has_cmake ;;
-    compiler) find_compiler >/dev/null ;;
+    compiler) [ "$purpose" = web ] || find_compiler >/dev/null ;; # Emscripten compiles the page
     opengl) ! lacks_opengl ;;
     qt)
         qt=$(find_qt) || return 1

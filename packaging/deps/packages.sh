@@ -58,6 +58,7 @@ soak dpkg-source dpkg-dev
 soak makensis nsis
 soak import imagemagick
 web emcc emscripten
+web cc gcc
 web dpkg-source dpkg-dev
 web tclsh tcl
 web - python3-fonttools
