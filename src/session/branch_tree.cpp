@@ -31,19 +31,42 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
     describeLeader(branch, view);
 }
 
+/// Restores the current branch and its ancestors, since they cannot be among the deleted branches.
+void restoreCurrentLine(Branches &facts)
+{
+    int id = facts.current;
+    for (auto branch = facts.all.rbegin(); branch != facts.all.rend(); ++branch) {
+        if (branch->id == id) {
+            branch->isDeleted = false;
+            id = branch->parent;
+        }
+    }
+}
+
 } // namespace
 
 BranchTree::BranchTree() : m_facts(std::make_shared<const Branches>(Branches{1, {BranchFacts{}}}))
 {
 }
 
-BranchTree::BranchTree(Branches facts, std::map<int, SessionCheckpoint> left) : m_left(std::move(left))
+BranchTree::BranchTree(Branches facts, std::map<int, SessionCheckpoint> left)
+    : m_left(std::move(left))
 {
     for (BranchFacts &branch : facts.all) {
         m_lastId = std::max(m_lastId, branch.id);
         if (branch.id != facts.current)
             tellEnd(branch, *m_left.at(branch.id).backend);
     }
+    setFacts(std::move(facts));
+    const BranchesPtr stored = m_facts;
+    for (const BranchFacts &branch : stored->all)
+        if (branch.isDeleted)
+            remove(branch.id);
+}
+
+void BranchTree::setFacts(Branches facts)
+{
+    restoreCurrentLine(facts);
     m_facts = std::make_shared<const Branches>(std::move(facts));
 }
 
@@ -65,7 +88,7 @@ void BranchTree::begin(SessionCheckpoint left, BranchFacts facts)
         facts.parent = now.current;
     now.current = facts.id;
     now.all.push_back(std::move(facts));
-    m_facts = std::make_shared<const Branches>(std::move(now));
+    setFacts(std::move(now));
 }
 
 void BranchTree::goTo(int id, SessionCheckpoint left)
@@ -74,7 +97,7 @@ void BranchTree::goTo(int id, SessionCheckpoint left)
     leave(now, std::move(left));
     now.current = id;
     m_left.erase(id);
-    m_facts = std::make_shared<const Branches>(std::move(now));
+    setFacts(std::move(now));
 }
 
 const SessionCheckpoint *BranchTree::left(int id) const
@@ -89,7 +112,7 @@ void BranchTree::change(const BranchFacts &facts)
     for (BranchFacts &branch : now.all)
         if (branch.id == facts.id)
             branch = facts;
-    m_facts = std::make_shared<const Branches>(std::move(now));
+    setFacts(std::move(now));
 }
 
 bool BranchTree::remove(int id)
@@ -102,7 +125,7 @@ bool BranchTree::remove(int id)
     std::erase_if(now.all, [&](const BranchFacts &branch) { return goes(branch.id); });
     for (const int each : ids)
         m_left.erase(each);
-    m_facts = std::make_shared<const Branches>(std::move(now));
+    setFacts(std::move(now));
     return true;
 }
 

@@ -12,7 +12,8 @@ namespace flotilla {
 class BranchTree {
 public:
     BranchTree();
-    /// As it stood in an earlier life of the run. left: all but the current one.
+    /// As it stood in an earlier life of the run. left: all but the current one. The deleted
+    /// branches are removed.
     BranchTree(Branches facts, std::map<int, SessionCheckpoint> left);
 
     [[nodiscard]] const BranchesPtr &facts() const { return m_facts; }
@@ -32,6 +33,7 @@ public:
     bool remove(int id);
 
 private:
+    void setFacts(Branches facts);
     void leave(Branches &facts, SessionCheckpoint state);
 
     BranchesPtr m_facts;

@@ -132,6 +132,15 @@ void RunHistory::nameBranch(int id, const QString &name)
     }
 }
 
+void RunHistory::setBranchDeleted(int id, bool isDeleted)
+{
+    if (const BranchFacts *branch = branches()->find(id)) {
+        BranchFacts marked = *branch;
+        marked.isDeleted = isDeleted;
+        m_branches.change(marked);
+    }
+}
+
 Result<RunSwitch> RunHistory::planBranch(SessionCheckpoint from, BranchFacts facts) const
 {
     if (m_branches.isFull())

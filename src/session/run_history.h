@@ -60,6 +60,8 @@ public:
     void addAction(UserAction action);
     void addMark(BackendCheckpointPtr checkpoint);
     void nameBranch(int id, const QString &name);
+    /// Sets BranchFacts::isDeleted. Has no effect on the current branch and its ancestors.
+    void setBranchDeleted(int id, bool isDeleted);
     /// Removes a branch with its descendants. Returns false if the current branch is among them.
     bool removeBranch(int id) { return m_branches.remove(id); }
 

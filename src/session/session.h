@@ -172,6 +172,9 @@ public:
     /// Deletes a branch with all its descendants. Emits refused() instead if the current branch is
     /// among them.
     void removeBranch(int id);
+    /// Stores that a branch is deleted, or restored. A deleted branch keeps its journal until
+    /// removeBranch() is called, or the run is opened again.
+    void setBranchDeleted(int id, bool isDeleted);
     void nameBranch(int id, const QString &name);
     /// Saves the current state as a mark, which is a checkpoint that goBackToMark() can return to.
     void keepMark();

@@ -280,6 +280,14 @@ void Session::removeBranch(int id)
     });
 }
 
+void Session::setBranchDeleted(int id, bool isDeleted)
+{
+    postForCurrentRun([this, id, isDeleted](SessionRun &run) {
+        run.history.setBranchDeleted(id, isDeleted);
+        storeBranches(run);
+    });
+}
+
 void Session::nameBranch(int id, const QString &name)
 {
     postForCurrentRun([this, id, name](SessionRun &run) {

@@ -99,6 +99,7 @@ void SessionLink::enableSyncRequests()
     awaits(&SessionLink::stepRequested, false);
     awaits(&SessionLink::storyStepRequested, false);
     awaits(&SessionLink::stepEndRequested, false);
+    awaits(&SessionLink::setBranchDeletedRequested, false);
     awaits(&SessionLink::undoRequested, true);
     awaits(&SessionLink::redoRequested, true);
     awaits(&SessionLink::branchRequested, true);

@@ -116,6 +116,7 @@ Q_SIGNALS:
     void parentRequested();
     void repeatLaterActionsRequested(const flotilla::BranchPoint &shown);
     void removeBranchRequested(int id);
+    void setBranchDeletedRequested(int id, bool isDeleted);
     void nameBranchRequested(int id, const QString &name);
     void keepMarkRequested();
     void goBackToMarkRequested(int mark);

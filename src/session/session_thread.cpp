@@ -71,6 +71,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::parentRequested, &Session::returnToParent);
     pass(&SessionLink::repeatLaterActionsRequested, &Session::repeatLaterActions);
     pass(&SessionLink::removeBranchRequested, &Session::removeBranch);
+    pass(&SessionLink::setBranchDeletedRequested, &Session::setBranchDeleted);
     pass(&SessionLink::nameBranchRequested, &Session::nameBranch);
     pass(&SessionLink::keepMarkRequested, &Session::keepMark);
     pass(&SessionLink::goBackToMarkRequested, &Session::goBackToMark);

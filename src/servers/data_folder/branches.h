@@ -28,6 +28,9 @@ struct BranchFacts {
     QString leader;      ///< "": nobody led
     Term term;           ///< the highest
     Index committed;     ///< the highest
+    /// True if the user has deleted the branch, and can still restore it. Its descendants count as
+    /// deleted too.
+    bool isDeleted = false;
     /// Of a branch that Flotilla has made up, such as one of "Was that luck?": the user's own. Not stored.
     int own = 0;
     /// Has a value if `cause` is a setting that the branch no longer has. The value is the setting

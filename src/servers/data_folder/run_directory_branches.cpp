@@ -21,6 +21,7 @@ constexpr QLatin1StringView kName("name");
 constexpr QLatin1StringView kCause("cause");
 constexpr QLatin1StringView kIsUndo("isUndo");
 constexpr QLatin1StringView kParting("parting");
+constexpr QLatin1StringView kIsDeleted("isDeleted");
 } // namespace branches_ini
 
 /// Returns the time of the first action in `branch` that does not match the action at the same
@@ -84,6 +85,8 @@ void writeBranch(QSettings &ini, const BranchFacts &branch)
     ini.setValue(branches_ini::kCause, branch.cause);
     ini.setValue(branches_ini::kIsUndo, branch.isUndo);
     ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
+    if (branch.isDeleted)
+        ini.setValue(branches_ini::kIsDeleted, true);
 }
 
 /// Deletes left-N.flotilla for a `branch` that has become current or was deleted. A failure is
@@ -192,6 +195,7 @@ PastBranches RunDirectory::readBranches() const
         branch.cause = ini.value(branches_ini::kCause).toString();
         branch.isUndo = ini.value(branches_ini::kIsUndo).toBool();
         branch.parting = {ini.value(branches_ini::kParting).toLongLong()};
+        branch.isDeleted = ini.value(branches_ini::kIsDeleted).toBool();
         if (branch.id != past.facts.current) {
             auto journal = readJournalFile(journalFile(branch.id));
             if (!journal) {
