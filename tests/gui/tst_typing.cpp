@@ -200,6 +200,22 @@ private Q_SLOTS:
         QCOMPARE(field()->text(), QStringLiteral("你。"));
     }
 
+    void theSendButtonTakesTheWordThatIsBeingComposed()
+    {
+        LiteralUser::type(QStringLiteral("hello "));
+        compose(QStringLiteral("world"), {});
+        LiteralUser::clickOn(m_user->part("submitButton"), {5, 5});
+        compose(QStringLiteral("plums"), {}); // while the stage has the focus
+        LiteralUser::clickOn(m_user->part("submitButton"), {5, 5});
+        Q_EMIT m_user->window().session().speedRequested(20);
+        Q_EMIT m_user->window().session().playRequested();
+        QVERIFY(LiteralUser::awaits([&] { return !committed().empty(); }));
+        QCOMPARE(committed().front(), "hello world");
+        QVERIFY(LiteralUser::awaits([&] { return committed().size() == 2; }));
+        QCOMPARE(committed().back(), "plums");
+        QCOMPARE(field()->text(), QString());
+    }
+
     /// A dead key begins a composition while no widget has the focus.
     void aCompositionSurvivesAClickOnTheField()
     {

@@ -85,6 +85,21 @@ void Typing::showLineBreaksAsSymbols()
     announce(m_field, offer);
 }
 
+void Typing::commitComposedWord()
+{
+    if (m_composedWord.isEmpty())
+        return;
+    QInputMethodEvent word;
+    word.setCommitString(m_composedWord);
+    // Some input methods ignore commit(). Of these, some commit on reset(), and others discard.
+    const QString before = m_field->text();
+    QGuiApplication::inputMethod()->commit();
+    QGuiApplication::inputMethod()->reset();
+    m_isComposing = false;
+    if (m_field->text() == before)
+        QCoreApplication::sendEvent(m_field, &word);
+}
+
 void Typing::handleKey(const QKeyEvent &key)
 {
     if (key.matches(QKeySequence::Paste)) {
@@ -133,6 +148,7 @@ void Typing::finish(const QStringList &sent)
     // Use setText() instead of clear(), because clear() can be undone. Ctrl+Z would then bring the
     // text back, and the user would think that the command had been undone.
     m_field->setText({});
+    m_composedWord.clear();
 }
 
 bool Typing::eventFilter(QObject *watched, QEvent *event)
@@ -144,6 +160,8 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
         return false;
     case QEvent::InputMethod: {
         auto &input = *static_cast<QInputMethodEvent *>(event);
+        if (watched == m_field)
+            m_composedWord = input.preeditString();
         return receivesTextForField(watched, input.commitString() + input.preeditString())
                && handleInputMethodEvent(input);
     }

@@ -25,6 +25,8 @@ public:
     /// else the whole text as one command. Returns an empty list if the field is empty.
     [[nodiscard]] QStringList commands() const;
 
+    /// Adds to the field's text the word that an input method is still composing, if there is one.
+    void commitComposedWord();
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void handleKey(const QKeyEvent &key);
     /// Clears the field, and adds the commands in `sent` to the history that the Up key recalls. A
@@ -61,6 +63,7 @@ private:
     /// The index of the item in m_commandHistory that the field shows.
     qsizetype m_historyIndex = 0;
     bool m_hasMultipleLines = false; ///< True if several lines were pasted since finish().
+    QString m_composedWord; ///< The input method's unfinished text that the field shows, or "".
     /// True while the field shows an input method's unfinished text without having the focus.
     bool m_isComposing = false;
     /// True while the user works with the touch screen. A key press or a touch event from a

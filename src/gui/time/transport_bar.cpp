@@ -226,6 +226,7 @@ void TransportBar::focusSubmit(std::optional<NodeId> server)
 
 void TransportBar::submit()
 {
+    m_typing->commitComposedWord();
     const QStringList lines = m_typing->commands();
     if (!takesCommands(m_session->shown()))
         return;
