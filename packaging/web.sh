@@ -48,14 +48,16 @@ fill_in() { # file name=text ..
 
 rm -rf "$page"
 mkdir -p "$page"
-cp "$root"/packaging/web/{page.css,page.js,storage.js,worker.js} "$root/resources/icons/flotilla.svg" \
+cp "$root"/packaging/web/{page.css,page.js,requests.js,storage.js,worker.js} "$root/resources/icons/flotilla.svg" \
     "$build/program/bin/flotilla.js" "$page/"
 # Not every web server compresses what it sends.
 gzip -9 --no-name <"$build/program/bin/flotilla.wasm" >"$page/flotilla.wasm.pack"
 # Qt's own font has no Chinese: this one has the characters of the translation.
 cat "$root"/resources/translations/*.ts >"$build/texts"
 python3 -m fontTools.subset "$font" --text-file="$build/texts" --no-hinting --layout-features= --output-file="$page/zh.ttf"
-# Nor has it a bold face, and Qt imitates none for the stage's weight.
+# The page loads the whole font only when a text needs it.
+gzip -9 --no-name <"$font" >"$page/zh-whole.ttf.pack"
+# Qt's font has no bold face either, and Qt imitates none for the stage's weight.
 cp /usr/share/fonts/truetype/dejavu/DejaVuSans-Bold.ttf "$page/bold.ttf"
 
 version=$(cat "$page"/* | sha256sum | cut -c -12)

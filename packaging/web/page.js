@@ -18,7 +18,7 @@ function lacking() {
     if (!isSecureContext)
         return words('Flotilla needs a secure connection. Open this page with https:// instead of http://.',
                      'Flotilla 需要安全连接。请用 https:// 而不是 http:// 打开此页面。');
-    if (!window.WebAssembly || !window.DecompressionStream || !navigator.locks)
+    if (!window.WebAssembly || !window.DecompressionStream || !navigator.locks || !navigator.clipboard?.write)
         return words('This browser is too old for Flotilla. Use a current version of Firefox, Chrome, Edge or Safari.',
                      '此浏览器的版本太旧，无法运行 Flotilla。请使用最新版本的 Firefox、Chrome、Edge 或 Safari。');
     if (!crossOriginIsolated && !navigator.serviceWorker)
@@ -108,6 +108,8 @@ async function load(name) {
     return response;
 }
 
+const unpacked = stream => stream.pipeThrough(new DecompressionStream('gzip'));
+
 /** Returns the program as a response that is still arriving, so that it is compiled meanwhile. */
 async function loadProgram() {
     let loaded = 0;
@@ -122,20 +124,28 @@ async function loadProgram() {
         },
     });
     const packed = (await load('flotilla.wasm.pack')).body;
-    return new Response(packed.pipeThrough(counter).pipeThrough(new DecompressionStream('gzip')),
-                        {headers: {'Content-Type': 'application/wasm'}});
+    return new Response(unpacked(packed.pipeThrough(counter)), {headers: {'Content-Type': 'application/wasm'}});
+}
+
+let wholeFont;
+
+/** Gives the program the font with all Chinese characters, once. After a failure, the next call tries again. */
+function addWholeFont(program) {
+    wholeFont ??= load('zh-whole.ttf.pack').then(async ({body}) => {
+        program.FS.writeFile('/zh-whole.ttf', new Uint8Array(await new Response(unpacked(body)).arrayBuffer()));
+        program.addWholeFont('/zh-whole.ttf');
+    }).catch(() => { wholeFont = undefined; });
 }
 
 /**
- * Returns the arguments that say what to open. The entry in the tab's history remembers what the program showed last.
- * A link that the visitor follows makes a new entry, and so starts at its beginning.
+ * Returns the key under which sessionStorage keeps what the program has shown last. Each entry in the tab's history has
+ * its own, so a link that the visitor follows starts at its beginning. The entry holds only the key, because browsers
+ * limit how often it may change.
  */
-function argumentsOfStart() {
-    const {source, page, logs} = history.state ?? {};
-    const editor = logs ? ['--reload-logs', logs] : [];
-    if (source)
-        return ['--reload', source, '--reload-page', `${page}`, ...editor];
-    return location.hash ? [...editor, location.href] : editor;
+function keyOfReloadTarget() {
+    if (!history.state?.key)
+        history.replaceState({key: `reload ${crypto.randomUUID()}`}, '');
+    return history.state.key;
 }
 
 /** Returns the program's arguments: what it would be told on a command line. Tests add theirs to the address. */
@@ -145,13 +155,21 @@ function programArguments() {
     const keyboard = navigator.platform.startsWith('Mac') ? 'mac' : navigator.platform.startsWith('Win') ? 'windows' : 'linux';
     const fonts = kFonts.flatMap(name => ['--font', `/${name}`]);
     const touch = matchMedia('(hover: none) and (pointer: coarse)').matches ? ['--touch'] : [];
-    return ['--page', page, '--continue', ...fonts, '--keyboard', keyboard, ...touch, ...more, ...argumentsOfStart()];
+    const reload = ['--reload', sessionStorage.getItem(keyOfReloadTarget()) ?? '{}'];
+    const link = location.hash ? [location.href] : [];
+    return ['--page', page, '--continue', ...fonts, '--keyboard', keyboard, ...touch, ...reload, ...more, ...link];
 }
 
-/** Keeps the browser from scrolling Qt's screen towards a menu or dialog that sticks out. Nothing would scroll it back. */
-function keepWindowInPlace() {
-    for (const {shadowRoot} of element('program').children)
-        shadowRoot?.querySelector('.qt-screen')?.style.setProperty('overflow', 'clip');
+/** Corrects Qt's own style sheet, which page.css cannot reach. */
+function restyleQt() {
+    const style = document.createElement('style');
+    style.textContent = `
+        /* The browser would scroll towards a menu that sticks out, and nothing would scroll it back. */
+        .qt-screen { overflow: clip; }
+        /* Title bars are light grey in both themes. */
+        .title-bar .window-name { color: #1a202c; font: 0.85rem system-ui, sans-serif; }
+        .qt-window.inactive .title-bar { opacity: 0.75; }`;
+    element('program').querySelector('div').shadowRoot.append(style);
 }
 
 async function start() {
@@ -171,10 +189,12 @@ async function start() {
             WebAssembly.instantiateStreaming(program, imports)
                 .then(({instance, module}) => done(instance, module), fail);
         },
-        onReloadTarget(source, page, logs) {
-            history.replaceState({source, page, logs}, '');
+        onReloadTarget(target) {
             finishStart();
+            sessionStorage.setItem(keyOfReloadTarget(), target);
         },
+        onFullScreenWanted: isWanted => setFullScreen(module, isWanted),
+        onWholeFontNeeded: () => addWholeFont(module),
         onAbort: why => stop(words(`Flotilla has stopped because of an error: ${why}`, `Flotilla 因错误而停止：${why}`)),
         onExit: () => stop(words('Flotilla has ended.', 'Flotilla 已结束。')),
     })]);
@@ -183,6 +203,8 @@ async function start() {
     for (const [name, content] of await fonts)
         module.FS.writeFile(`/${name}`, new Uint8Array(content));
     finishStart = await keepFiles(module.FS, await files, tellOfStorage);
+    takeOverCopying(module);
+    watchFullScreen(module);
     document.body.classList.add('starts');
     try {
         module.callMain(programArguments());
@@ -190,7 +212,7 @@ async function start() {
         if (thrown !== 'unwind') // main() has opened the window and waits for events
             throw thrown;
     }
-    keepWindowInPlace();
+    restyleQt();
     document.body.classList.add('runs');
     keepForLater().catch(() => {}); // then the page needs a connection next time
 }
@@ -208,6 +230,19 @@ function forwardStrayKey(event) {
         event.preventDefault();
 }
 
+/** The input in which a keyboard is composing a word, or null. */
+let composingInput = null;
+
+/** Ends the word that a keyboard is composing. A click on one of Qt's buttons would leave that word out. */
+function endComposition() {
+    const input = composingInput;
+    input?.blur();
+    input?.focus();
+}
+
+addEventListener('compositionstart', ({target}) => { composingInput = target; }, true);
+addEventListener('compositionend', () => { composingInput = null; }, true);
+addEventListener('pointerdown', endComposition, true);
 addEventListener('keydown', forwardStrayKey);
 // With Chromium's file pickers, Qt does not tell whether a file was saved. Without them, it makes a download.
 window.showOpenFilePicker = undefined;

@@ -30,6 +30,20 @@ function finished(request) {
     });
 }
 
+/** Puts `records`, which are pairs of path and record, and deletes the paths in `removed`, in one transaction. */
+function writeRecords(database, records, removed) {
+    return new Promise((done, fail) => { // transaction() throws if the connection is closed
+        const transaction = database.transaction('files', 'readwrite');
+        transaction.oncomplete = done;
+        transaction.onabort = () => fail(transaction.error);
+        const files = transaction.objectStore('files');
+        removed.forEach(path => files.delete(path));
+        records.forEach(([path, record]) => files.put(record, path));
+        transaction.commit(); // without waiting for this page, which may be gone by then
+    });
+}
+
+const isFull = error => error?.name === 'QuotaExceededError';
 const folderOf = path => path.slice(0, path.lastIndexOf('/'));
 
 /** Returns a text that differs after a change of the file. Its time alone has only milliseconds. */
@@ -86,6 +100,8 @@ class StoredFiles {
     #writing = Promise.resolve();
     #isDue = false;
     #problem = '';
+    #reopening; // the attempt to replace #database, while there is one
+    #isCleared = false; // true once the visitor has deleted the page's data
 
     /** tell(problem) is called when the result of writing changes: 'full', 'failed', or '' if all is stored again. */
     constructor(FS, database, tell) {
@@ -114,12 +130,13 @@ class StoredFiles {
         if (!changed.length && !removed.length)
             return this.#writing;
         this.#stamps = stamps;
-        this.#writing = this.#write(changed, removed).then(() => {
+        const records = changed.map(path => [path, this.#recordOf(path)]);
+        this.#writing = this.#withDatabase(database => writeRecords(database, records, removed)).then(() => {
             this.#otherTabs.postMessage([...changed, ...removed]);
             this.#report('');
         }, error => {
             [...changed, ...removed].forEach(path => this.#stamps.set(path, 'not stored'));
-            this.#report(error?.name === 'QuotaExceededError' ? 'full' : 'failed');
+            this.#report(isFull(error) ? 'full' : 'failed');
             this.#storeSoon(1000);
         });
         return this.#writing;
@@ -137,22 +154,45 @@ class StoredFiles {
             this.#tell(this.#problem = problem);
     }
 
-    #write(changed, removed) {
-        return new Promise((done, fail) => { // transaction() throws after the visitor has cleared the site's data
-            const transaction = this.#database.transaction('files', 'readwrite');
-            transaction.oncomplete = done;
-            transaction.onabort = () => fail(transaction.error);
-            const files = transaction.objectStore('files');
-            removed.forEach(path => files.delete(path));
-            for (const path of changed)
-                files.put({content: this.#FS.readFile(path), time: this.#FS.stat(path).mtime.getTime(), tab: kTab}, path);
-            transaction.commit(); // without waiting for this page, which may be gone by then
-        });
+    #recordOf(path) {
+        return {content: this.#FS.readFile(path), time: this.#FS.stat(path).mtime.getTime(), tab: kTab};
+    }
+
+    /**
+     * Returns the result of work(database). If that fails, tries once more with a new connection, since Safari closes
+     * the connection of a page in the background.
+     */
+    async #withDatabase(work) {
+        const database = this.#database;
+        try {
+            return await work(database);
+        } catch (error) {
+            if (isFull(error) || this.#isCleared)
+                throw error;
+        }
+        if (database === this.#database)
+            await (this.#reopening ??= this.#reopen().finally(() => { this.#reopening = undefined; }));
+        return work(this.#database);
+    }
+
+    /** Opens the database again. Throws if it has none of the files, since the visitor has then cleared it. */
+    async #reopen() {
+        this.#database.close();
+        const database = await openStorage();
+        const paths = await finished(database.transaction('files').objectStore('files').getAllKeys());
+        this.#isCleared = !paths.some(path => this.#stamps.has(path));
+        if (this.#isCleared) {
+            database.close();
+            throw new Error('The storage was cleared.');
+        }
+        this.#database = database;
     }
 
     async #readChanges(paths) {
-        const files = this.#database.transaction('files').objectStore('files');
-        const records = await Promise.all(paths.map(path => finished(files.get(path))));
+        const records = await this.#withDatabase(database => {
+            const files = database.transaction('files').objectStore('files');
+            return Promise.all(paths.map(path => finished(files.get(path))));
+        });
         paths.forEach((path, i) => (records[i] ? this.#restore(path, records[i]) : this.#forget(path)));
     }
 

@@ -981,6 +981,10 @@
         <source>That includes these settings: %1.</source>
         <translation>其中包括这些设置：%1。</translation>
     </message>
+    <message>
+        <source>this browser</source>
+        <translation>此浏览器</translation>
+    </message>
 </context>
 <context>
     <name>CanBeLostCase</name>
@@ -17624,6 +17628,10 @@ Double-click: continue this branch</source>
         <source>The earlier file had text that the new one lacks. It is kept as %1.</source>
         <translation>原文件含有新文件中没有的文字，已保留为 %1。</translation>
     </message>
+    <message>
+        <source>%1 is still being written.</source>
+        <translation>%1 仍在写入中。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::FilmDialog</name>
@@ -20139,6 +20147,29 @@ They are lost when you close the window. Free some space or make the folder writ
     <message>
         <source>Remove all names from this list and keep the files</source>
         <translation>从此列表中移除所有名称，文件保留</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::ReloadTracker</name>
+    <message>
+        <source>Your answers are kept, but the assignment is not. Open its file again.</source>
+        <translation>你的答案已保留，但作业没有保留。请重新打开作业文件。</translation>
+    </message>
+    <message>
+        <source>The trace “%1” was not kept. Open its file again.</source>
+        <translation>跟踪文件“%1”没有保留。请重新打开其文件。</translation>
+    </message>
+    <message>
+        <source>Your own actions in the lesson were not kept.</source>
+        <translation>你在课程中自己做的操作没有保留。</translation>
+    </message>
+    <message>
+        <source>The run is kept, but the pages of “%1” are not. Open it again to read them.</source>
+        <translation>运行已保留，但“%1”的页面没有保留。如需阅读，请重新打开它。</translation>
+    </message>
+    <message>
+        <source>The run is kept, but the rest of “%1” is not. Open it again to play it.</source>
+        <translation>运行已保留，但“%1”的其余部分没有保留。如需播放，请重新打开它。</translation>
     </message>
 </context>
 <context>

@@ -40,6 +40,7 @@ target_compile_definitions(flotilla PRIVATE FLOTILLA_HOMEPAGE="${FLOTILLA_HOMEPA
 target_link_libraries(flotilla PRIVATE flotilla_gui flotilla_app flotilla_resources flotilla_texts)
 if(EMSCRIPTEN)
     target_sources(flotilla PRIVATE ${browser_sources})
+    target_link_options(flotilla PRIVATE -Wl,--wrap=FT_Get_Char_Index) # for browser_font.cpp
 endif()
 
 if(WIN32)

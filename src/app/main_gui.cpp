@@ -1,4 +1,5 @@
-#include "app/browser_reload.h"
+#include "app/browser_font.h"
+#include "app/browser_page.h"
 #include "app/exact_timers.h"
 #include "app/terminal.h"
 #include "app/window_measure.h"
@@ -12,7 +13,6 @@
 #include "gui/base/problem_log.h"
 #include "gui/files/file_chooser.h"
 #include "gui/main_window.h"
-#include "gui/window/browser_repairs.h"
 #include "practice/progress.h"
 #include "session/backend/trace_file.h"
 #include "session/session_thread.h"
@@ -20,7 +20,6 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QFileInfo>
-#include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
 #include <QUrl>
@@ -124,18 +123,16 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption font(QStringLiteral("font"), {}, QStringLiteral("FILE"));
     QCommandLineOption keys(QStringLiteral("keyboard"), {}, QStringLiteral("mac|windows"));
     QCommandLineOption touch(QStringLiteral("touch"));
-    QCommandLineOption reload(QStringLiteral("reload"), {}, QStringLiteral("SOURCE"));
-    QCommandLineOption reloadPage(QStringLiteral("reload-page"), {}, QStringLiteral("N"));
-    QCommandLineOption reloadLogs(QStringLiteral("reload-logs"), {}, QStringLiteral("LINK"));
+    QCommandLineOption reload(QStringLiteral("reload"), {}, QStringLiteral("TARGET"));
     QCommandLineOption firstFrame(QStringLiteral("quit-after-first-frame"));
     QCommandLineOption measure(QStringLiteral("measure"));
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
     QCommandLineOption play(QStringLiteral("measure-play"));
-    for (QCommandLineOption *option : {&page, &font, &keys, &touch, &reload, &reloadPage,
-                                       &reloadLogs, &firstFrame, &measure, &measureEtcd, &play})
+    for (QCommandLineOption *option : {&page, &font, &keys, &touch, &reload, &firstFrame, &measure,
+                                       &measureEtcd, &play})
         option->setFlags(QCommandLineOption::HiddenFromHelp);
     parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, touch,
-                       reload, reloadPage, reloadLogs, firstFrame, measure, measureEtcd, play});
+                       reload, firstFrame, measure, measureEtcd, play});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
@@ -166,8 +163,7 @@ Arguments readArguments(const QApplication &app)
     if (parser.isSet(nodes))
         arguments.begin.servers = serverCountIn(parser.value(nodes), arguments.begin);
     arguments.begin.page = parser.value(page);
-    arguments.begin.reloadTarget = {parser.value(reload), parser.value(reloadPage).toUInt(),
-                                    parser.value(reloadLogs)};
+    arguments.begin.reloadTarget = ReloadTarget::fromText(parser.value(reload));
     arguments.fonts = parser.values(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);
     arguments.measure = parser.isSet(measure);
@@ -227,18 +223,6 @@ private:
     static constexpr QLatin1StringView kMark{"whole/mark"};
     QByteArray m_before = bytesOfFile(QSettings().fileName());
 };
-
-/// Adds a font, for systems without fonts of their own. Chinese characters are looked for in it too.
-void addFont(const QString &file)
-{
-    const QStringList families =
-        QFontDatabase::applicationFontFamilies(QFontDatabase::addApplicationFont(file));
-    if (families.isEmpty())
-        return say(stderr, "flotilla: " + file.toStdString() + " is not a font");
-#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-    QFontDatabase::addApplicationFallbackFontFamily(QChar::Script_Han, families.constFirst());
-#endif
-}
 
 bool asksForWords(int argc, char **argv)
 {
@@ -307,8 +291,10 @@ int main(int argc, char **argv)
     installLanguage(QSettings().value(kLanguageKey).toString());
 
     const Arguments arguments = readArguments(app);
+#ifdef Q_OS_WASM
     for (const QString &font : arguments.fonts)
         addFont(font);
+#endif
     progress::adoptSettings(QSettings());
     MainWindow window(RunBook(RunBook::usualRoot()), arguments.begin);
     SessionThread session;
@@ -323,11 +309,7 @@ int main(int argc, char **argv)
     if (arguments.measureEtcd)
         measureWithEtcd(window);
 #ifdef Q_OS_WASM
-    // The web page surrounds the window, so the window needs no frame of its own.
-    window.setWindowFlag(Qt::FramelessWindowHint);
-    new BrowserRepairs(&window);
-    reportReloadTargets(window);
-    window.showMaximized();
+    showInPage(window);
 #else
     window.appear();
 #endif

@@ -45,6 +45,7 @@ public:
     [[nodiscard]] SessionLink &session() { return *m_session; }
     /// Returns what the window shows: the present, or a time of the history.
     [[nodiscard]] const Snapshot &shown() const { return m_session->shown(); }
+    [[nodiscard]] Appearance &appearance() { return m_appearance; }
     [[nodiscard]] Commands &commands() { return *m_commands; }
     [[nodiscard]] Selection &selection() { return *m_selection; }
     [[nodiscard]] RunOpener &opener() { return *m_opener; }

@@ -165,20 +165,20 @@ void MainWindow::makeBranches()
             focusStage();
         }
     });
-    connect(m_bin, &BranchBin::changed, this, [this] { showAtCursor(m_session->live()); });
     connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
     connect(m_side->branchesPanel(), &BranchesPanel::removeRequested, this, [this](int id) {
         const BranchesPtr branches = m_session->live().branches;
         const QString title = branchTitle(*branches->find(id));
         const auto others = static_cast<int>(branches->withChildren(id).size()) - 1;
-        m_bin->moveToBin(id);
+        Q_EMIT m_session->setBranchDeletedRequested(id, true);
         m_messages->tell(
             MessageBar::Tone::Offer,
             others == 0
                 ? tr("The branch “%1” is deleted.").arg(title)
                 : tr("The branch “%1” is deleted, and %n that started from it.", nullptr, others)
                       .arg(title),
-            tr("Restore it"), [this, id] { m_bin->restore(id); });
+            tr("Restore it"),
+            [this, id] { Q_EMIT m_session->setBranchDeletedRequested(id, false); });
     });
 }
 
@@ -204,7 +204,7 @@ void MainWindow::makeBookmarks()
 void MainWindow::makeFiles()
 {
     m_opener->setWishesSource([this] { return m_ui->canvas->options().wishes; });
-    connect(m_ui->canvas, &ClusterCanvas::endpointMoved, m_opener, qOverload<>(&RunOpener::note));
+    connect(m_ui->canvas, &ClusterCanvas::endpointMoved, m_opener, &RunOpener::noteView);
     m_files = new FileCommands(
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
@@ -237,7 +237,7 @@ void MainWindow::makeFiles()
     });
     connect(m_session, &SessionLink::textsChanged, m_files, &FileCommands::showSnapshot);
     connect(m_session, &SessionLink::textsChanged, links, [this, links](const Snapshot &shown) {
-        links->showSnapshot(shown, m_side->lessons()->shownPage());
+        links->showSnapshot(shown, m_side->lessons()->followedPage());
     });
     m_commands->when(CommandId::Quit, this, &QWidget::close);
 
@@ -332,6 +332,8 @@ ReloadTracker *MainWindow::trackReloadTarget()
     auto *tracker = new ReloadTracker(m_session, m_opener, m_side->lessons(), this);
     connect(m_practice, &PracticeCommands::editedLogsChanged, tracker,
             &ReloadTracker::setEditedLogs);
+    connect(m_practice, &PracticeCommands::assignmentShown, tracker,
+            &ReloadTracker::setShowsAssignment);
     return tracker;
 }
 

@@ -110,6 +110,18 @@ private Q_SLOTS:
         QVERIFY(bar()->text().isEmpty());
     }
 
+    void writesAFileOnlyOnceAtATime()
+    {
+        wish(0.0002);
+        const QString gif = m_folder->filePath(QStringLiteral("c.gif"));
+        exportTo(gif);
+        QTRY_VERIFY(!m_window->findChild<QFileDialog *>());
+        exportTo(gif);
+        QCOMPARE(m_window->findChildren<QProgressDialog *>().size(), 1);
+        QVERIFY2(bar()->text().endsWith(u"c.gif is still being written."),
+                 qPrintable(bar()->text()));
+    }
+
 private:
     void wish(double pace)
     {

@@ -1,10 +1,15 @@
+#include "formats/files/held_files.h"
+#include "gui/base/clipboard.h"
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/files/file_commands.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/window/reload_tracker.h"
+#include "practice/kept_work.h"
+#include "practice/progress.h"
 #include "released/released.h"
 #include "session/session_thread.h"
 
@@ -12,6 +17,7 @@
 #include <QFileOpenEvent>
 #include <QInputDialog>
 #include <QPlainTextEdit>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -133,7 +139,7 @@ private Q_SLOTS:
     void continuesALessonAfterAReload()
     {
         open(QStringLiteral("#lesson=3&page=3"));
-        QTRY_COMPARE(m_target.page, std::size_t{3});
+        QTRY_VERIFY(action("LessonBack")->isEnabled());
         action("LessonBack")->trigger();
         QTRY_COMPARE(m_target.page, std::size_t{2});
         reload();
@@ -152,6 +158,107 @@ private Q_SLOTS:
         reload();
         QCOMPARE(view()->now, end);
         QVERIFY(!m_window->findChild<QPlainTextEdit *>(QStringLiteral("logsEdit")));
+    }
+
+    void keepsTheTimeOfALinkAfterAReload()
+    {
+        open(QStringLiteral("#scenario=partition&at=0.5"));
+        QTRY_COMPARE(view()->now, Instant{500'000});
+        reload();
+        QTRY_COMPARE(view()->now, Instant{500'000});
+    }
+
+    /// The last edit has not reached the stored logs.
+    void keepsTheLastKeyInTheUsersOwnLogs()
+    {
+        m_window->practice().openLogEditor();
+        const QString table = QStringLiteral("Oslo: 1 2");
+        const QString edited = table + QStringLiteral("\nRome: 1 ");
+        logsEdit()->setPlainText(table + u'\n');
+        ReloadTarget target = m_target;
+        target.logs = {edited, target.logs.value_or(EditedLogs{{}, false}).isOwn};
+        open({}, true, ReloadTarget::fromText(target.toText()));
+        QCOMPARE(logsEdit()->toPlainText(), edited);
+        QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("keepButton"))->isHidden());
+
+        m_window->practice().openLogEditor(QStringLiteral("Theirs: 1"));
+        reload();
+        QCOMPARE(logsEdit()->toPlainText(), u"Theirs: 1");
+        QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("keepButton"))->isVisible());
+        QCOMPARE(KeptWork::instance().items()[progress::userEnteredLogsKey()].text, edited);
+    }
+
+    void saysWhatAReloadHasNotKept_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<QString>("words");
+        QTest::newRow("lesson") << "talk.flotilla"
+                                << QByteArray(
+                                       "cluster 3\nrun 1s\nsay \"One\"\nrun 1s\nsay \"Two\"\n")
+                                << "The run is kept, but the pages of “talk.flotilla” are not.";
+        QTest::newRow("trace") << "old.ndjson"
+                               << test::bytesOf(test::releasedRoot()
+                                                + QStringLiteral("/38fe43f/trace.ndjson"))
+                               << "The trace “old.ndjson” was not kept.";
+        QTest::newRow("assignment")
+            << "week.assignment"
+            << QByteArray("assignment \"Week 3\"\nsituation electable\nS1: 1 2\nS2: 1\nend\n")
+            << "Your answers are kept, but the assignment is not.";
+    }
+    void saysWhatAReloadHasNotKept()
+    {
+        QFETCH(const QString, name);
+        QFETCH(const QByteArray, content);
+        QFETCH(const QString, words);
+        const QTemporaryDir files;
+        QVERIFY(saveFile(files.filePath(name), content));
+        m_window->findChild<FileCommands *>()->open(files.filePath(name));
+        QTRY_VERIFY2(m_target.loss.startsWith(words), qPrintable(m_target.loss));
+        reload();
+        QVERIFY2(bar()->isVisible() && bar()->text().startsWith(words), qPrintable(bar()->text()));
+        reload();
+        QVERIFY2(!bar()->text().contains(words), qPrintable(bar()->text()));
+    }
+
+    void linksToTheRunInFreePlay()
+    {
+        open(QStringLiteral("#lesson=1&page=99"));
+        QTRY_VERIFY(copied().contains(u"#lesson=1"));
+        crash(1);
+        QTRY_VERIFY(copied().contains(u"#run="));
+        open(copied());
+        QTRY_VERIFY(!view()->servers[1].up);
+    }
+
+    void aLinkToALastPageDoesNotFinishTheLesson()
+    {
+        for (const ShelfLesson &lesson : shelfLessons()) {
+            if (lesson.needsEtcd)
+                continue;
+            const QString link = QStringLiteral("#lesson=%1&page=99").arg(lesson.number);
+            QVERIFY(m_window->opener().openLink(link));
+            QTRY_VERIFY_WITH_TIMEOUT(!m_window->opener().isOpening(), 20'000);
+            QTRY_VERIFY(!m_window->session().isBehind() && !m_window->shown().playing);
+            QVERIFY2(!isLessonDone(lesson.file), qPrintable(link));
+            QCOMPARE(lessonPage(lesson.file), std::size_t{1});
+        }
+    }
+
+    /// A browser answers later, and may refuse.
+    void confirmsACopyOnlyWhenTheBrowserHasTakenIt()
+    {
+        Clipboard &clipboard = Clipboard::instance();
+        clipboard.setInBrowser(true);
+        const auto restore = qScopeGuard([&] { clipboard.setInBrowser(false); });
+        lead();
+        for (const bool isAccepted : {false, true}) {
+            QVERIFY(!copied().isEmpty() && !bar()->text().contains(u"is copied"));
+            clipboard.finishCopy(isAccepted);
+            QCOMPARE(bar()->text().contains(u"is copied"), isAccepted);
+        }
+        action("OpenLink")->trigger(); // The browser's clipboard may hold something else by now.
+        QCOMPARE(m_window->findChild<QInputDialog *>()->textValue(), QString());
     }
 
     void saysWhyASecondWindowStartsAnew()
@@ -259,11 +366,11 @@ private Q_SLOTS:
     }
 
 private:
-    void open(const QString &link, bool continues = false, const ReloadTarget &target = {})
+    void open(QString link, bool continues = false, const ReloadTarget &target = {})
     {
         cleanup();
         MainWindow::Begin begin;
-        begin.file = link;
+        begin.file = m_link = std::move(link);
         begin.simulated = true;
         begin.continues = continues;
         begin.page = m_page;
@@ -277,7 +384,12 @@ private:
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(view() != nullptr, 20'000);
     }
-    void reload() { open({}, true, ReloadTarget(m_target)); }
+    /// The page's address keeps the link with which it was opened.
+    void reload() { open(m_link, true, ReloadTarget::fromText(m_target.toText())); }
+    QPlainTextEdit *logsEdit()
+    {
+        return m_window->findChildren<QPlainTextEdit *>(QStringLiteral("logsEdit")).last();
+    }
     void crash(std::size_t server)
     {
         m_window->session().act(act::Crash{Names::serverId(server)});
@@ -320,6 +432,7 @@ private:
     }
 
     QString m_page;
+    QString m_link;
     ReloadTarget m_target;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;

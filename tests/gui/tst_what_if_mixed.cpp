@@ -267,14 +267,21 @@ private:
         QCOMPARE(messagesOnDisk(), committed);
     }
 
+    /// Now and then, a branch is deleted first. It may be the current one, which then stays.
     void continueFolder()
     {
         const Snapshot before = m_user->live();
+        if (m_random() % 2 == 0) {
+            Q_EMIT m_user->link().setBranchDeletedRequested(
+                before.branches->all[m_random() % before.branches->all.size()].id, true);
+            m_user->rest();
+        }
+        const std::size_t branches = m_user->shown().branches->all.size();
         m_user->window().opener().openPlain(1, 1);
         m_user->rest();
         QVERIFY(m_user->window().opener().openStored(before.dataFolder) && m_user->isReady());
         QCOMPARE(m_user->live().runHash, before.runHash);
-        QCOMPARE(m_user->live().branches->all.size(), before.branches->all.size());
+        QCOMPARE(m_user->live().branches->all.size(), branches);
     }
 
     void saveAndReopen()

@@ -190,6 +190,12 @@ Theme::Ground Appearance::ground() const
     return Theme::Ground::Light;
 }
 
+void Appearance::addFallbackFamily(const QString &family)
+{
+    m_base.setFamilies(m_base.families() << family);
+    apply();
+}
+
 void Appearance::apply()
 {
     QApplication::setPalette(QPalette()); // so that the system's is seen again

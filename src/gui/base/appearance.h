@@ -48,6 +48,8 @@ public:
     void setWindowSize(QSize window);
     /// Makes buttons and rows large enough for fingers.
     void setForFingers();
+    /// Takes the characters that the usual font lacks from `family`, and lays all texts out again.
+    void addFallbackFamily(const QString &family);
     /// The system's palette may have changed.
     void systemChanged();
 

@@ -46,11 +46,15 @@ bool ApplicationEvents::eventFilter(QObject *watched, QEvent *event)
 
 void ApplicationEvents::emitSignalFor(QObject *watched, const QEvent &event)
 {
-    if (event.type() == QEvent::KeyPress) {
+    // A shortcut replaces the key press, so look at the event that precedes both.
+    if (event.type() == QEvent::ShortcutOverride) {
+        m_wasPastePressed = static_cast<const QKeyEvent &>(event).matches(QKeySequence::Paste);
+    } else if (event.type() == QEvent::KeyPress) {
         const int key = static_cast<const QKeyEvent &>(event).key();
         m_wasTabPressed = key == Qt::Key_Tab || key == Qt::Key_Backtab;
     } else if (event.type() == QEvent::MouseButtonPress && watched->isWidgetType()) {
         m_wasTabPressed = false;
+        m_wasPastePressed = false;
         Q_EMIT mousePressed(static_cast<QWidget *>(watched),
                             static_cast<const QMouseEvent &>(event));
     } else if (event.type() == QEvent::Show && watched->isWidgetType()) {

@@ -40,6 +40,8 @@ public:
     void addFilter(EventStage stage, QObject *filter);
     /// True if the last key or mouse button that the user pressed is Tab or Shift+Tab.
     [[nodiscard]] bool wasTabPressed() const { return m_wasTabPressed; }
+    /// True if the last key or mouse button that the user pressed is the key for Paste.
+    [[nodiscard]] bool wasPastePressed() const { return m_wasPastePressed; }
 
 Q_SIGNALS:
     /// Emitted before a mouse press is delivered to `widget`. If the widget ignores the press, the
@@ -67,6 +69,7 @@ private:
 
     QList<Filter> m_filters; ///< Sorted in the order of the calls.
     bool m_wasTabPressed = false;
+    bool m_wasPastePressed = false;
 };
 
 } // namespace flotilla

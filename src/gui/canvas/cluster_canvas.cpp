@@ -53,7 +53,7 @@ void ClusterCanvas::setCommands(const Commands *commands)
     m_commands = commands;
     commands->when(CommandId::ZoomIn, this, &ClusterCanvas::zoomIn);
     commands->when(CommandId::ZoomOut, this, &ClusterCanvas::zoomOut);
-    commands->when(CommandId::ZoomToFit, this, &ClusterCanvas::zoomToFit);
+    commands->when(CommandId::ZoomToFit, this, &ClusterCanvas::showWholeCluster);
     commands->when(CommandId::Step, this, [this] {
         m_knowsSingleEvents = true;
         update(footRect());
@@ -402,6 +402,14 @@ void ClusterCanvas::zoomToFit()
     m_options.wishes.moved.clear();
     m_anchor.reset();
     layOut();
+}
+
+void ClusterCanvas::showWholeCluster()
+{
+    const bool hadMovedEndpoints = !m_options.wishes.moved.empty();
+    zoomToFit();
+    if (hadMovedEndpoints)
+        Q_EMIT endpointMoved();
 }
 
 QRectF ClusterCanvas::pictureRect() const

@@ -155,6 +155,8 @@ public Q_SLOTS:
     void zoomOut();
     /// No zoom, and everything back in its usual place.
     void zoomToFit();
+    /// Calls zoomToFit() for the user, and emits endpointMoved() if dragged endpoints return.
+    void showWholeCluster();
 
 Q_SIGNALS:
     void activated(const flotilla::Hit &what);

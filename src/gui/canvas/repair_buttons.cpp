@@ -53,7 +53,7 @@ RepairButtons::RepairButtons(ClusterCanvas *canvas)
       m_zoomResetButton(addButton(Commands::nameOf((*canvas->commands())[CommandId::ZoomToFit]),
                                   (*canvas->commands())[CommandId::ZoomToFit]->statusTip()))
 {
-    connect(m_zoomResetButton, &QToolButton::clicked, canvas, &ClusterCanvas::zoomToFit);
+    connect(m_zoomResetButton, &QToolButton::clicked, canvas, &ClusterCanvas::showWholeCluster);
     m_zoomResetButton->setObjectName(QStringLiteral("wholeButton"));
     connect(m_releaseMessagesButton, &QToolButton::clicked, this,
             [this] { Q_EMIT actionRequested(act::Net{}); });

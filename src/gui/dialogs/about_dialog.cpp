@@ -1,12 +1,12 @@
 #include "gui/dialogs/about_dialog.h"
 
+#include "gui/base/clipboard.h"
 #include "gui/base/problem_log.h"
 #include "gui/files/run_book.h"
 #include "gui/widgets/set_up.h"
 #include "session/backend/run_source.h"
 
 #include <QApplication>
-#include <QClipboard>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QIcon>
@@ -125,8 +125,7 @@ AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
         buttons->addButton(hasLog ? tr("&Copy versions and log") : tr("&Copy the versions"),
                            QDialogButtonBox::ActionRole);
     connect(copy, &QPushButton::clicked, this, [copy] {
-        QApplication::clipboard()->setText(reportText());
-        copy->setText(tr("Copied"));
+        Clipboard::instance().copy(reportText(), copy, [copy] { copy->setText(tr("Copied")); });
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     for (QAbstractButton *button : buttons->buttons())

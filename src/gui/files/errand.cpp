@@ -16,9 +16,9 @@ constexpr int kPatienceMillis = 500;
 
 } // namespace
 
-void runErrand(QWidget *window, const QString &words,
-               std::function<Result<Done>(const ErrandGoesOn &)> work,
-               std::function<void(const Result<Done> &)> then)
+QObject *runErrand(QWidget *window, const QString &words,
+                   std::function<Result<Done>(const ErrandGoesOn &)> work,
+                   std::function<void(const Result<Done> &)> then)
 {
     auto running = inBackground<Result<Done>>([work = std::move(work)](auto &promise) {
         promise.setProgressRange(0, kSteps);
@@ -47,6 +47,7 @@ void runErrand(QWidget *window, const QString &words,
                              then(future.result());
                      });
     watcher->setFuture(running);
+    return watcher;
 }
 
 } // namespace flotilla

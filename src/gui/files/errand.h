@@ -6,6 +6,7 @@
 
 #include <functional>
 
+class QObject;
 class QWidget;
 
 namespace flotilla {
@@ -16,8 +17,9 @@ using ErrandGoesOn = std::function<bool(double)>;
 /// Does what takes long on another thread, where it must touch nothing of the window. What takes more
 /// than half a second shows how far it is, and can be cancelled.
 /// then: on this thread, unless it was cancelled or the window has gone; by then all the work is done.
-void runErrand(QWidget *window, const QString &words,
-               std::function<Result<Done>(const ErrandGoesOn &)> work,
-               std::function<void(const Result<Done> &)> then);
+/// Returns an object that exists until the work has ended, also after Cancel.
+QObject *runErrand(QWidget *window, const QString &words,
+                   std::function<Result<Done>(const ErrandGoesOn &)> work,
+                   std::function<void(const Result<Done> &)> then);
 
 } // namespace flotilla

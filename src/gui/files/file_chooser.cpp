@@ -44,12 +44,13 @@ bool hasPlausibleSuffix(const QString &file, const QStringList &filters)
               });
 }
 
-/// Returns the path for a file called `name` in the in-memory file system, and creates its folder.
+/// Returns the path for a file called `name` in the in-memory file system. The path is relative, so
+/// that all messages about the file show only the name that the user knows.
 QString inMemoryPath(const QString &name)
 {
-    const QDir folder(QDir::temp().filePath(QStringLiteral("chosen")));
-    folder.mkpath(QStringLiteral("."));
-    return folder.filePath(QFileInfo(name).fileName());
+    const QString plain = QFileInfo(name).fileName();
+    // Without a folder, these names would mean one of Qt's resources or the standard input.
+    return plain.startsWith(u':') || plain == u"-" ? QStringLiteral("./") + plain : plain;
 }
 
 /// Determines a file's icon and type without opening the file. Qt's default provider opens and
@@ -137,12 +138,7 @@ Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
 QString FileChooser::savedWords(const QString &file) const
 {
     return (hasDisk() ? ChooserWords::tr("Saved to %1") : ChooserWords::tr("Downloaded as %1"))
-        .arg(shownName(file));
-}
-
-QString FileChooser::shownName(const QString &file) const
-{
-    return hasDisk() ? QDir::toNativeSeparators(file) : QFileInfo(file).fileName();
+        .arg(QDir::toNativeSeparators(file));
 }
 
 void DesktopFileChooser::choosePortalInFlatpak(const QString &flatpakInfo)
@@ -209,6 +205,13 @@ void DesktopFileChooser::chooseFolder(const QString &title, const QString &folde
     dialog->open();
 }
 
+BrowserFileChooser::BrowserFileChooser(QWidget *window) : m_window(window)
+{
+    const QString folder = QDir::temp().filePath(QStringLiteral("chosen"));
+    QDir().mkpath(folder);
+    QDir::setCurrent(folder);
+}
+
 void BrowserFileChooser::chooseToRead(const FileDialogOptions &options,
                                       const PathCallback &onChosen)
 {
@@ -225,6 +228,12 @@ void BrowserFileChooser::chooseToSave(const FileDialogOptions &options,
                                       const SavePathCallback &onChosen,
                                       const std::function<void()> &onCancelled)
 {
+    // No dialog takes the second click of a double click here, so that click would save again.
+    if (options.filters.size() == 1 && options.suggestedName == m_lastSavedName
+        && !m_sinceLastSave.hasExpired(QApplication::doubleClickInterval()))
+        return;
+    m_lastSavedName = options.suggestedName;
+    m_sinceLastSave.start();
     const QString stem = QFileInfo(options.suggestedName).completeBaseName();
     const auto save = [onChosen, stem, filters = options.filters](int filter) {
         onChosen(inMemoryPath(stem + u'.' + suffixOfFilter(filters[filter])), filter);

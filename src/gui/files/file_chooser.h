@@ -3,6 +3,7 @@
 #include "core/result.h"
 
 #include <QByteArray>
+#include <QElapsedTimer>
 #include <QString>
 #include <QStringList>
 
@@ -55,8 +56,6 @@ public:
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);
     /// Returns a sentence that tells the user where to find `file` after deliver().
     [[nodiscard]] QString savedWords(const QString &file) const;
-    /// Returns `file` as the user knows it: its path on a desktop, and its name in a browser.
-    [[nodiscard]] QString shownName(const QString &file) const;
     /// True if files outlive the program and folders can be chosen. False in a browser.
     [[nodiscard]] virtual bool hasDisk() const = 0;
 };
@@ -88,7 +87,8 @@ private:
 /// saved files as downloads.
 class BrowserFileChooser final : public FileChooser {
 public:
-    explicit BrowserFileChooser(QWidget *window) : m_window(window) {}
+    /// Makes the folder for chosen and saved files the working directory.
+    explicit BrowserFileChooser(QWidget *window);
 
     void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) override;
     /// Asks for the file type if there are several filters. The user is not asked for a name.
@@ -100,6 +100,8 @@ public:
 
 private:
     QWidget *m_window;
+    QString m_lastSavedName; ///< The name that the last call of chooseToSave() has suggested.
+    QElapsedTimer m_sinceLastSave;
 };
 
 } // namespace flotilla

@@ -4,6 +4,7 @@
 #include "formats/input/run_link.h"
 #include "formats/scenario/recording.h"
 #include "gui/base/application_events.h"
+#include "gui/base/clipboard.h"
 #include "gui/files/errand.h"
 #include "gui/files/film_dialog.h"
 #include "gui/files/new_cluster_dialog.h"
@@ -18,8 +19,6 @@
 #include "session/backend/trace_file.h"
 
 #include <QAbstractButton>
-#include <QApplication>
-#include <QClipboard>
 #include <QDir>
 #include <QFileInfo>
 #include <QMainWindow>
@@ -245,7 +244,7 @@ void FileCommands::openTrace(const QString &file)
 {
     const auto read = std::make_shared<std::shared_ptr<const ImportedTrace>>();
     runErrand(
-        m_window, tr("Reading %1").arg(m_chooser->shownName(file)),
+        m_window, tr("Reading %1").arg(QDir::toNativeSeparators(file)),
         [file, read](const ErrandGoesOn &goOn) -> Result<Done> {
             auto trace = loadTrace(file, goOn);
             if (!trace)
@@ -373,7 +372,7 @@ void FileCommands::saveRecording(const RunRecord &run)
 void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 {
     runErrand(
-        m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
+        m_window, tr("Writing %1").arg(QDir::toNativeSeparators(name)),
         [run, name](const ErrandGoesOn &goOn) { return writeTrace(run, name, goOn); },
         [this, name](const Result<Done> &done) {
             if (!done)
@@ -442,16 +441,18 @@ void FileCommands::copyPicture()
     const Picture picture = m_picture();
     if (!picture.view)
         return;
-    QApplication::clipboard()->setMimeData(mimeOf(picture).release());
-    Q_EMIT told(MessageBar::Tone::Note, tr("The picture is copied to the clipboard."));
+    Clipboard::instance().copy(mimeOf(picture), this, [this] {
+        Q_EMIT told(MessageBar::Tone::Note, tr("The picture is copied to the clipboard."));
+    });
 }
 
 void FileCommands::copyMermaid(const Result<QString> &diagram)
 {
     if (!diagram)
         return tellFailure(diagram.error());
-    QApplication::clipboard()->setText(QStringLiteral("```mermaid\n%1```\n").arg(*diagram));
-    Q_EMIT told(MessageBar::Tone::Note, tr("The Mermaid diagram is copied to the clipboard."));
+    Clipboard::instance().copy(QStringLiteral("```mermaid\n%1```\n").arg(*diagram), this, [this] {
+        Q_EMIT told(MessageBar::Tone::Note, tr("The Mermaid diagram is copied to the clipboard."));
+    });
 }
 
 void FileCommands::showFilmDialog()
@@ -527,8 +528,13 @@ void FileCommands::writeExport(const QString &name, const ExportWriter &write, c
 {
     if (const auto checked = FileChooser::checkIsNoDatabase(name); !checked)
         return tellFailure(checked.error());
-    runErrand(
-        m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
+    if (m_exportErrands.value(name)) {
+        Q_EMIT told(MessageBar::Tone::Note,
+                    tr("%1 is still being written.").arg(QDir::toNativeSeparators(name)));
+        return;
+    }
+    m_exportErrands[name] = runErrand(
+        m_window, tr("Writing %1").arg(QDir::toNativeSeparators(name)),
         [write, name](const ErrandGoesOn &goOn) {
             return write(name, [&goOn](int done, int all) { return goOn(double(done) / all); });
         },

@@ -7,6 +7,7 @@
 #include "practice/assignment.h"
 #include "session/session_link.h"
 
+#include <QHash>
 #include <QObject>
 #include <QPointer>
 
@@ -102,6 +103,8 @@ private:
     std::function<Picture()> m_picture;
     QMainWindow *m_window;
     QPointer<FilmDialog> m_filmDialog; ///< while it is open
+    /// The errand of each export by its file's name; null once the export has ended.
+    QHash<QString, QPointer<QObject>> m_exportErrands;
     Timeline m_timeline;
     std::vector<Violation> m_violations;
     ShownBookmarks m_shownBookmarks;

@@ -2,12 +2,11 @@
 
 #include "formats/scenario/recording.h"
 #include "formats/situation/situation_text.h"
+#include "gui/base/clipboard.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_opener.h"
 #include "gui/input/commands.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QInputDialog>
 
 #include <algorithm>
@@ -18,16 +17,17 @@ namespace flotilla {
 namespace {
 
 /// Returns the link target for `page` of the lesson in `state`, or std::nullopt if that is not a
-/// built-in lesson. Reads the files of all built-in lessons to find the lesson's number.
+/// built-in lesson or `page` is 0. Reads the files of all built-in lessons to find the lesson's
+/// number.
 std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state, std::size_t page)
 {
-    if (!state)
+    if (!state || page == 0)
         return std::nullopt;
     const QList<ShelfLesson> lessons = shelfLessons();
     const auto lesson = std::ranges::find(lessons, state->file, &ShelfLesson::file);
     if (lesson == lessons.end())
         return std::nullopt;
-    return LinkedLesson{lesson->number, std::max(1, static_cast<int>(page))};
+    return LinkedLesson{lesson->number, static_cast<int>(page)};
 }
 
 } // namespace
@@ -81,7 +81,6 @@ void LinkCommands::copyLinkTo(const LinkTarget &target)
     if (!link)
         return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
                                       QString::fromStdString(link.error().message));
-    QGuiApplication::clipboard()->setText(*link);
     const QString copied =
         std::holds_alternative<LinkedLesson>(target)
             ? tr("The link to this page of the lesson is copied.")
@@ -91,13 +90,14 @@ void LinkCommands::copyLinkTo(const LinkTarget &target)
                             : tr("It opens in a browser or in the desktop program.");
     const QString lacks =
         std::holds_alternative<LinkedRun>(target) ? m_opener->unsavedParts() : QString();
-    Q_EMIT noticeRequested(MessageBar::Tone::Note,
-                           (copied + u'\n' + use + u'\n' + lacks).trimmed());
+    const QString notice = (copied + u'\n' + use + u'\n' + lacks).trimmed();
+    Clipboard::instance().copy(
+        *link, this, [this, notice] { Q_EMIT noticeRequested(MessageBar::Tone::Note, notice); });
 }
 
 void LinkCommands::openLinkDialog()
 {
-    const QString copied = QGuiApplication::clipboard()->text();
+    const QString copied = Clipboard::instance().text();
     if (!isLink(copied) && situation::isTable(copied))
         return Q_EMIT m_opener->logsLoaded(copied);
     auto *dialog = new QInputDialog(m_window);

@@ -17,8 +17,8 @@ class RunOpener;
 struct RunRecord;
 
 /// Implements the commands "Copy link" and "Open link" for runs. In a built-in lesson, a copied
-/// link opens that lesson at the current page. Otherwise it opens the current run at the shown
-/// time.
+/// link opens that lesson at the current page. Otherwise, and if the run has left its lesson, it
+/// opens the current run at the shown time.
 class LinkCommands : public QObject {
     Q_OBJECT
 
@@ -29,7 +29,7 @@ public:
 
     /// Remembers the lesson and the time of `snapshot` for the next link, and enables "Copy link"
     /// if the run is deterministic. `snapshot` is the shown state, which may be in the history.
-    /// `lessonPage` is the shown page of its lesson, from 1.
+    /// `lessonPage` is the shown page of its lesson, from 1; 0 if no page describes that state.
     void showSnapshot(const Snapshot &snapshot, std::size_t lessonPage);
     /// Completes a pending "Copy link" command: copies a link to `run` to the clipboard, or reports
     /// why no link can be made. Returns false, and does nothing, if no such command is pending.

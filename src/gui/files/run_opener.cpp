@@ -30,9 +30,11 @@ RunOpener::RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *p
     : QObject(parent), m_session(session), m_book(std::move(book)), m_begin(std::move(begin))
 {
     connect(session, &SessionLink::speedRequested, this, [this](double speed) {
-        if (!m_snapshot.can.isRealTime())
-            m_speed = speed;
+        if (!m_snapshot.can.isRealTime() && std::exchange(m_speed, speed) != speed)
+            noteView();
     });
+    if (!m_begin.reloadTarget.source.isEmpty())
+        m_begin.file.clear(); // The visitor has moved on from the link in the page's address.
 }
 
 bool RunOpener::open(Result<LoadedRun> loaded)
@@ -123,8 +125,13 @@ bool RunOpener::hasUnplayedRun(const QString &folder) const
 void RunOpener::openFirst()
 {
     openFirstRun();
-    if (!m_begin.reloadTarget.logsLink.isEmpty())
-        openLink(m_begin.reloadTarget.logsLink);
+    const ReloadTarget &reloaded = m_begin.reloadTarget;
+    if (!reloaded.loss.isEmpty()) {
+        m_run.notice.tone = std::max(m_run.notice.tone, MessageBar::Tone::Note);
+        m_run.notice.text = (reloaded.loss + u' ' + m_run.notice.text).trimmed();
+    }
+    if (reloaded.logs)
+        Q_EMIT logsRestored(*reloaded.logs);
 }
 
 void RunOpener::openFirstRun()
@@ -570,6 +577,12 @@ void RunOpener::note()
     if (m_isPlayed && !isOpening() && m_snapshot.view && isOnDisk())
         tellUnnoted(directory().setProgress(std::max(m_snapshot.view->now, Instant{1}),
                                             {m_speed, m_wishes().moved}));
+}
+
+void RunOpener::noteView()
+{
+    if (!isOpening() && m_snapshot.view && isOnDisk())
+        tellUnnoted(directory().setView({m_speed, m_wishes().moved}));
 }
 
 void RunOpener::note(const std::vector<RunBookmark> &bookmarks)

@@ -42,8 +42,8 @@ public:
         bool continues = false; ///< without a file: open the last run or lesson where it was left
         QString page = {};      ///< address of the web page that links lead to
         std::size_t servers = 5; ///< of the plain cluster
-        /// What to reopen after a reload of the web page. If its source can be opened, `continues`
-        /// is ignored.
+        /// What to reopen after a reload of the web page. If it has a source, `file` is ignored.
+        /// If that source can be opened, so is `continues`.
         ReloadTarget reloadTarget = {};
     };
     RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent);
@@ -132,6 +132,8 @@ public:
     bool failed(const QString &message);
     /// Stores how far the run has come and how it is shown, for the next start.
     void note();
+    /// Stores the speed and the places of dragged servers, also for a run that was never played.
+    void noteView();
     void note(const std::vector<RunBookmark> &bookmarks);
 
 Q_SIGNALS:
@@ -141,6 +143,8 @@ Q_SIGNALS:
     void puzzleLoaded(const flotilla::practice::Puzzle &puzzle);
     /// Emitted if a file or link is a table of logs. The current run stays.
     void logsLoaded(const QString &text);
+    /// Emitted after a reload of the web page, if the log editor was shown before.
+    void logsRestored(const flotilla::EditedLogs &logs);
     void titled(const QString &title);
     /// Emitted when the current run is about to be replaced.
     void ended();

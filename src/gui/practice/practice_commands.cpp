@@ -80,6 +80,7 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
             [this](const QString &id) { openPuzzle(*practice::builtInPuzzle(id)); });
     connect(opener, &RunOpener::puzzleLoaded, this, &PracticeCommands::openPuzzle);
     connect(opener, &RunOpener::logsLoaded, this, &PracticeCommands::openLogEditor);
+    connect(opener, &RunOpener::logsRestored, this, &PracticeCommands::restoreLogEditor);
     commands->when(OwnLogs, this, [this] { openLogEditor(); });
     connect(m_learnHome, &LearnHome::lessonChosen, this, [this] {
         if (m_backToExerciseBar != nullptr)
@@ -146,7 +147,7 @@ void PracticeCommands::openAssignment(const practice::Assignment &assignment,
     startExercise(std::move(pane));
 }
 
-std::unique_ptr<Exercise> PracticeCommands::makeLogEditor(const std::optional<QString> &text)
+std::unique_ptr<SituationPane> PracticeCommands::makeLogEditor(const std::optional<QString> &text)
 {
     auto pane = std::make_unique<SituationPane>(text, m_runOpener->page(), room().canvas());
     connect(pane.get(), &SituationPane::playRequested, this,
@@ -158,7 +159,7 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogEditor(const std::optional<QS
                                       "no entry of its own.")};
                 m_runOpener->open(run);
             });
-    connect(pane.get(), &SituationPane::shownTextChanged, this,
+    connect(pane.get(), &SituationPane::shownLogsChanged, this,
             &PracticeCommands::editedLogsChanged);
     pane->divertFileCommands(*m_commands);
     m_commands->divert(CommandId::PreviousRun, pane.get(), [this] { leave(); });
@@ -169,6 +170,15 @@ void PracticeCommands::openLogEditor(const std::optional<QString> &text)
 {
     m_homeSectionOfExercise = LearnHome::Section::Questions;
     startExercise(makeLogEditor(text));
+}
+
+void PracticeCommands::restoreLogEditor(const EditedLogs &logs)
+{
+    auto pane = makeLogEditor({});
+    SituationPane *editor = pane.get();
+    m_homeSectionOfExercise = LearnHome::Section::Questions;
+    startExercise(std::move(pane));
+    editor->restore(logs);
 }
 
 void PracticeCommands::openEditorWithShownLogs(const ClusterView *run)
@@ -251,6 +261,7 @@ void PracticeCommands::startExercise(std::unique_ptr<Exercise> exercise,
     // reports its own text when it is shown.
     Q_EMIT editedLogsChanged(std::nullopt);
     m_coursework = std::move(coursework);
+    m_isInAssignment = m_coursework || qobject_cast<AssignmentPane *>(exercise.get()) != nullptr;
     room().setBackLeadsToAssignment(m_coursework != nullptr);
     connect(exercise.get(), &Exercise::finished, this, std::move(onFinished));
     m_runAndPracticeStack->setCurrentWidget(&room());
@@ -266,6 +277,7 @@ void PracticeCommands::enterPractice()
     m_room->setFocus(Qt::OtherFocusReason);
     updatePreviousRunAction();
     Q_EMIT practiceEntered();
+    Q_EMIT assignmentShown(m_isInAssignment);
 }
 
 /// Updates the text and the enabled state of the PreviousRun action. While the log editor is shown,
@@ -284,6 +296,7 @@ void PracticeCommands::leave()
         return;
     m_room->exercise()->endAnimation();
     m_runAndPracticeStack->setCurrentIndex(0);
+    Q_EMIT assignmentShown(false);
     m_runAndPracticeStack->currentWidget()->setFocus(Qt::OtherFocusReason);
     updatePreviousRunAction();
     m_backToExerciseBar->tell(MessageBar::Tone::Note, tr("Your exercise is kept."),

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/files/reload_target.h"
 #include "gui/panels/lesson/learn_home.h"
 #include "picture/theme.h"
 
@@ -22,6 +23,7 @@ class PracticeRoom;
 class RunOpener;
 class SessionLink;
 class SidePanel;
+class SituationPane;
 class WindowFrame;
 struct ClusterView;
 namespace practice {
@@ -64,13 +66,16 @@ public:
 Q_SIGNALS:
     /// Emitted when the window switches to an exercise.
     void practiceEntered();
-    /// Emitted with the text of the log editor when that editor is shown or its text changes.
+    /// Emitted with the content of the log editor when that editor is shown or its content changes.
     /// Emitted with std::nullopt when the user leaves the editor, and whenever an exercise starts.
-    void editedLogsChanged(const std::optional<QString> &text);
+    void editedLogsChanged(const std::optional<flotilla::EditedLogs> &logs);
+    /// Emitted when an exercise is shown or left. `isShown` is true for a part of an assignment.
+    void assignmentShown(bool isShown);
 
 private:
     [[nodiscard]] PracticeRoom &room();
-    [[nodiscard]] std::unique_ptr<Exercise> makeLogEditor(const std::optional<QString> &text);
+    [[nodiscard]] std::unique_ptr<SituationPane> makeLogEditor(const std::optional<QString> &text);
+    void restoreLogEditor(const EditedLogs &logs);
     void openAssignmentTask(const std::shared_ptr<practice::Coursework> &coursework,
                             std::size_t task);
     void startExercise(std::unique_ptr<Exercise> exercise, std::function<void()> onFinished = {},
@@ -97,6 +102,7 @@ private:
     Theme m_theme;
     PracticeRoom *m_room = nullptr; ///< Created on first use, by room().
     MessageBar *m_backToExerciseBar = nullptr;
+    bool m_isInAssignment = false; ///< True if the exercise is an assignment or one of its tasks.
 };
 
 } // namespace flotilla

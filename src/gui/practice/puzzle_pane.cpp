@@ -3,6 +3,7 @@
 #include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "formats/input/run_link.h"
+#include "gui/base/clipboard.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/input/key_bindings.h"
 #include "gui/input/key_texts.h"
@@ -13,8 +14,6 @@
 #include "practice/puzzle_words.h"
 #include "ui_puzzle_pane.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QMenu>
 #include <QPointer>
 
@@ -335,12 +334,14 @@ void PuzzlePane::showHint(const practice::PuzzleHint &hint)
 void PuzzlePane::copyPuzzleLink()
 {
     const auto link = linkTo(LinkedRun{m_game.puzzle().source, {}}, m_linkBaseUrl);
-    if (link)
-        QGuiApplication::clipboard()->setText(*link);
     m_hintSearch.cancel();
-    m_ui->verdictCard->showVerdict(
-        {VerdictCard::Tone::Note, link ? tr("The link to this puzzle is copied.")
-                                       : QString::fromStdString(link.error().message)});
+    if (!link)
+        return m_ui->verdictCard->showVerdict(
+            {VerdictCard::Tone::Note, QString::fromStdString(link.error().message)});
+    Clipboard::instance().copy(*link, this, [this] {
+        m_ui->verdictCard->showVerdict(
+            {VerdictCard::Tone::Note, tr("The link to this puzzle is copied.")});
+    });
 }
 
 } // namespace flotilla

@@ -2,11 +2,10 @@
 
 #include "formats/input/run_link.h"
 #include "formats/situation/situation_text.h"
+#include "gui/base/clipboard.h"
 #include "gui/files/file_commands.h"
 #include "gui/input/commands.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QMenu>
 #include <QMimeData>
 #include <QPointer>
@@ -69,8 +68,8 @@ Picture SituationExports::makeFigure(bool withAnswers) const
 
 void SituationExports::copyText(const QString &text, const QString &confirmation)
 {
-    QGuiApplication::clipboard()->setText(text);
-    Q_EMIT statusReported(confirmation);
+    Clipboard::instance().copy(text, this,
+                               [this, confirmation] { Q_EMIT statusReported(confirmation); });
 }
 
 void SituationExports::copyLink()
@@ -84,8 +83,8 @@ void SituationExports::copyLink()
 
 void SituationExports::copyFigure()
 {
-    QGuiApplication::clipboard()->setMimeData(mimeOf(makeFigure(false)).release());
-    Q_EMIT statusReported(tr("The figure is copied."));
+    Clipboard::instance().copy(mimeOf(makeFigure(false)), this,
+                               [this] { Q_EMIT statusReported(tr("The figure is copied.")); });
 }
 
 void SituationExports::saveFigure(bool withAnswers)

@@ -27,7 +27,7 @@ namespace {
 /// the background.
 constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
-/// The delay between the last keystroke and writing the logs to storage.
+/// The longest delay between a keystroke and writing the logs to storage.
 constexpr std::chrono::milliseconds kStoreLogsDelay{500};
 
 /// The logs that are shown if none are stored or passed to the pane: Figure 8 (c) of the Raft
@@ -63,8 +63,7 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     setFocusProxy(m_stage);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::storeText);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::parseAndJudge);
-    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this,
-            [this] { Q_EMIT shownTextChanged(m_ui->logsEdit->toPlainText()); });
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::reportShownLogs);
     connect(m_stage, &SituationStage::edited, this, &SituationPane::setConfirmedLogs);
     connect(m_stage, &SituationStage::selectionChanged, this, &SituationPane::showSelection);
     connect(m_exports, &SituationExports::statusReported, this, &SituationPane::showNote);
@@ -81,14 +80,30 @@ SituationPane::~SituationPane()
 void SituationPane::showEvent(QShowEvent *event)
 {
     Exercise::showEvent(event);
-    Q_EMIT shownTextChanged(m_ui->logsEdit->toPlainText());
+    reportShownLogs();
+}
+
+void SituationPane::reportShownLogs()
+{
+    Q_EMIT shownLogsChanged(
+        EditedLogs{m_ui->logsEdit->toPlainText(), m_ui->keepButton->isHidden()});
+}
+
+void SituationPane::restore(const EditedLogs &logs)
+{
+    m_ui->keepButton->setVisible(!logs.isOwn);
+    if (logs.text == m_ui->logsEdit->toPlainText())
+        return;
+    QTextCursor cursor(m_ui->logsEdit->document());
+    cursor.select(QTextCursor::Document);
+    cursor.insertText(logs.text);
 }
 
 void SituationPane::hideEvent(QHideEvent *event)
 {
     Exercise::hideEvent(event);
     if (!event->spontaneous())
-        Q_EMIT shownTextChanged(std::nullopt);
+        Q_EMIT shownLogsChanged(std::nullopt);
 }
 
 void SituationPane::connectButtons()
@@ -112,6 +127,7 @@ void SituationPane::connectButtons()
     when(m_ui->keepButton, [this] {
         m_ui->keepButton->hide();
         storeText();
+        reportShownLogs();
         showNote({});
     });
     when(m_ui->confirmButton, [this] {
@@ -191,7 +207,8 @@ void SituationPane::storeText()
     const qint64 before = work.item(progress::userEnteredLogsKey()).value_or(KeptWork::Item{}).rank;
     work.putUnlessOutranked(progress::userEnteredLogsKey(),
                             {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
-    m_storeTextTimer.start(kStoreLogsDelay);
+    if (!m_storeTextTimer.isActive())
+        m_storeTextTimer.start(kStoreLogsDelay);
 }
 
 void SituationPane::parseAndJudge()

@@ -3,6 +3,7 @@
 #include "formats/situation/situation_text.h"
 #include "gui/base/background_job.h"
 #include "gui/exercise/exercise.h"
+#include "gui/files/reload_target.h"
 #include "sim/situation/verdicts.h"
 
 #include <QPointer>
@@ -36,6 +37,8 @@ public:
                   ClusterCanvas *canvas);
     ~SituationPane() override;
 
+    /// Shows `logs` exactly as shownLogsChanged() has reported them.
+    void restore(const EditedLogs &logs);
     /// Makes some of the window's commands, such as SaveRun and CopyLink, act on these logs while
     /// the pane is visible.
     void divertFileCommands(Commands &commands);
@@ -49,9 +52,10 @@ public:
 Q_SIGNALS:
     /// Emitted to request that `scenario` is opened as the user's own run.
     void playRequested(const QString &scenario, const QString &title);
-    /// Emitted with the editor's text when the pane is shown or the text changes. Emitted with
-    /// std::nullopt when the pane is hidden, unless the window system hides it, as on minimising.
-    void shownTextChanged(const std::optional<QString> &text);
+    /// Emitted with the editor's content when the pane is shown or the content changes. Emitted
+    /// with std::nullopt when the pane is hidden, unless the window system hides it, as on
+    /// minimising.
+    void shownLogsChanged(const std::optional<flotilla::EditedLogs> &logs);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -62,6 +66,7 @@ private:
     void replaceText(const QString &text);
     void setConfirmedLogs(const situation::Situation &logs);
     void storeText();
+    void reportShownLogs();
     void parseAndJudge();
     void judgeInBackground();
     void showVerdicts(std::optional<situation::Verdicts> verdicts,

@@ -1,5 +1,6 @@
 #include "gui/time/branch_bin.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -9,32 +10,20 @@ BranchBin::BranchBin(SessionLink *session) : QObject(session), m_session(session
     connect(session, &SessionLink::branchRequested, this, &BranchBin::emptyIfAtBranchLimit);
 }
 
-void BranchBin::moveToBin(int id)
-{
-    m_binnedBranchIds.push_back(id);
-    m_cachedShownBranches.reset();
-    Q_EMIT changed();
-}
-
-void BranchBin::restore(int id)
-{
-    std::erase(m_binnedBranchIds, id);
-    m_cachedShownBranches.reset();
-    Q_EMIT changed();
-}
-
 BranchesPtr BranchBin::without(const BranchesPtr &branches)
 {
-    if (m_binnedBranchIds.empty() || !branches)
+    if (!branches || std::ranges::none_of(branches->all, &BranchFacts::isDeleted))
         return branches;
     // Return the cached result if the input is unchanged. Callers would take a new pointer for a
     // change of the branches.
-    if (m_cachedShownBranches && m_cachedAllBranches == branches)
+    if (m_cachedAllBranches == branches)
         return m_cachedShownBranches;
     auto shown = std::make_shared<Branches>(*branches);
-    for (const int id : m_binnedBranchIds)
-        for (const int each : branches->withChildren(id))
-            std::erase_if(shown->all, [each](const BranchFacts &one) { return one.id == each; });
+    for (const BranchFacts &branch : branches->all)
+        if (branch.isDeleted)
+            for (const int each : branches->withChildren(branch.id))
+                std::erase_if(shown->all,
+                              [each](const BranchFacts &one) { return one.id == each; });
     m_cachedAllBranches = branches;
     m_cachedShownBranches = std::move(shown);
     return m_cachedShownBranches;
@@ -42,15 +31,18 @@ BranchesPtr BranchBin::without(const BranchesPtr &branches)
 
 void BranchBin::empty()
 {
-    for (const int id : std::exchange(m_binnedBranchIds, {}))
-        Q_EMIT m_session->removeBranchRequested(id);
     m_cachedAllBranches.reset();
     m_cachedShownBranches.reset();
+    if (const BranchesPtr branches = m_session->live().branches)
+        for (const BranchFacts &branch : branches->all)
+            if (branch.isDeleted)
+                Q_EMIT m_session->removeBranchRequested(branch.id);
 }
 
 void BranchBin::emptyIfAtBranchLimit()
 {
-    if (m_cachedAllBranches && m_cachedAllBranches->all.size() >= Branches::kMost)
+    const BranchesPtr &branches = m_session->live().branches;
+    if (branches && branches->all.size() >= Branches::kMost)
         empty();
 }
 

@@ -3,6 +3,7 @@
 #include "explain/action_words.h"
 #include "gui/base/words.h"
 #include "picture/paragraph.h"
+#include "servers/cluster/cluster_options.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -203,7 +204,8 @@ QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
                       ? BranchWords::tr("Other branches are not stored, and end with this run.")
                       : BranchWords::tr("All %1 branches are kept with their bookmarks in %2.")
                             .arg(QString::number(branches.all.size()),
-                                 QDir::toNativeSeparators(folder)));
+                                 kHasRealServers ? QDir::toNativeSeparators(folder)
+                                                 : BranchWords::tr("this browser")));
     }
     if (shown.hasUnplayedScript)
         words << unplayedScriptWords(shown);

@@ -9,6 +9,7 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPlainTextEdit>
 #include <QScrollBar>
@@ -75,6 +76,12 @@ void keepCellsCurrent(QAbstractItemView *view)
     QObject::connect(view->model(), &QAbstractItemModel::modelReset, view, dropCells);
 }
 
+void hidePasteItem(const QMenu &menu)
+{
+    if (auto *paste = menu.findChild<QAction *>(QStringLiteral("edit-paste")))
+        paste->setVisible(false);
+}
+
 void repairForBrowser(QWidget *shown)
 {
     if (qobject_cast<QScrollBar *>(shown) != nullptr
@@ -84,6 +91,8 @@ void repairForBrowser(QWidget *shown)
         focusFirstField(dialog);
     else if (auto *view = qobject_cast<QAbstractItemView *>(shown))
         keepCellsCurrent(view);
+    else if (const auto *menu = qobject_cast<QMenu *>(shown))
+        hidePasteItem(*menu);
 }
 
 } // namespace

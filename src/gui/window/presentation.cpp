@@ -35,6 +35,11 @@ Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel
     connect(this, &Presentation::activeChanged, commands->keys(), &KeyRouter::setPresenting);
     connect(commands->keys(), &KeyRouter::presenterKeyPressed, this,
             &Presentation::handleRemoteKey);
+    // In a browser, the screen is the page, which grows when the browser grants full screen.
+    connect(window->screen(), &QScreen::geometryChanged, this, [this] {
+        if (m_isActive)
+            fitFontToScreen();
+    });
 }
 
 void Presentation::begin()
@@ -45,17 +50,22 @@ void Presentation::begin()
     m_previousPanel = m_sidePanel->chosenPanel();
     QAction *full = (*m_commands)[CommandId::FullScreen];
     m_wasFullScreen = full->isChecked();
-    const int usual = m_appearance->size();
-    const qreal letter = m_appearance->theme().readingSize() / usual;
-    const int widest =
-        static_cast<int>(m_window->screen()->size().width() / (kMinLettersAcross * letter));
+    m_usualFontPercent = m_appearance->size();
     m_appearance->setPassing(true);
-    const int highest =
-        static_cast<int>(m_window->screen()->size().height() / (kMinLettersDown * letter));
-    m_appearance->setSize(std::max(usual, std::min({kPresentationFontPercent, widest, highest})));
+    fitFontToScreen();
     m_sidePanel->choose(std::nullopt); // This hides the side panel, unless a lesson is open.
     m_window->menuBar()->hide();
     full->setChecked(true);
+}
+
+void Presentation::fitFontToScreen()
+{
+    const qreal letter = m_appearance->theme().readingSize() / m_appearance->size();
+    const QSize screen = m_window->screen()->size();
+    const int widest = static_cast<int>(screen.width() / (kMinLettersAcross * letter));
+    const int highest = static_cast<int>(screen.height() / (kMinLettersDown * letter));
+    m_appearance->setSize(
+        std::max(m_usualFontPercent, std::min({kPresentationFontPercent, widest, highest})));
 }
 
 void Presentation::end()

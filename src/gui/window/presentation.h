@@ -34,6 +34,7 @@ Q_SIGNALS:
 
 private:
     void begin();
+    void fitFontToScreen();
     void handleRemoteKey(int key);
 
     Commands *m_commands;
@@ -43,6 +44,7 @@ private:
     /// The panel that was chosen before the presentation; empty if the user had chosen to hide the
     /// side panel.
     std::optional<CommandId> m_previousPanel;
+    int m_usualFontPercent = 100; ///< The font size before the presentation.
     bool m_wasFullScreen = false;
     bool m_isActive = false;
 };

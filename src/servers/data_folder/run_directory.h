@@ -121,14 +121,16 @@ public:
     [[nodiscard]] static bool isInterruptedSave(const QString &name);
 
     /// Creates the directory if necessary, and writes `setup` to run.ini. setTitle(),
-    /// setBookmarks() and setProgress() do nothing until run.ini exists. All four functions return
-    /// an error if run.ini cannot be written.
+    /// setBookmarks(), setProgress() and setView() do nothing until run.ini exists. All five
+    /// functions return an error if run.ini cannot be written.
     [[nodiscard]] std::optional<Error> create(const RunSetup &setup) const;
     [[nodiscard]] std::optional<Error> setTitle(const QString &title, bool isOwn) const;
     [[nodiscard]] std::optional<Error>
     setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
     /// Stores the virtual time `end` that the run has reached, and the view settings, in run.ini.
     [[nodiscard]] std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
+    /// Stores only the view settings, so that a run that was never played stays so.
+    [[nodiscard]] std::optional<Error> setView(const StoredView &view) const;
     /// Returns when run.ini was last written, or an invalid time if that file does not exist.
     [[nodiscard]] QDateTime lastPlayed() const;
 

@@ -89,6 +89,13 @@ std::optional<Error> RunDirectory::setProgress(Instant end, const StoredView &vi
     });
 }
 
+std::optional<Error> RunDirectory::setView(const StoredView &view) const
+{
+    if (!lastPlayed().isValid())
+        return std::nullopt;
+    return editIni(runIniFile(), [&](QSettings &ini) { writeStoredView(ini, view); });
+}
+
 std::vector<RunBookmark> RunDirectory::bookmarks() const
 {
     QSettings ini(runIniFile(), QSettings::IniFormat);

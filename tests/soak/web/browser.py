@@ -1,4 +1,4 @@
-"""Chromium and Firefox without a screen, driven over WebDriver BiDi."""
+"""Chromium and Firefox without a visible window, driven over WebDriver BiDi."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ PATIENCE = 120.0  # seconds for one condition: two cores draw without a graphics
 # As WebDriver names the keys.
 HOME, END, ENTER, ESC, CTRL, SHIFT = "\ue011", "\ue010", "\ue007", "\ue00c", "\ue009", "\ue008"
 LEFT, UP, RIGHT, DOWN, BACKSPACE = "\ue012", "\ue013", "\ue014", "\ue015", "\ue003"
+F5, F11 = "\ue035", "\ue03b"
 RIGHT_BUTTON = 2
 
 CHROMIUM_OPTIONS = [
@@ -59,13 +60,16 @@ class Browser:
         self.log: list[str] = []
         self._folder = tempfile.TemporaryDirectory(prefix="flotilla-", ignore_cleanup_errors=True)
         self._sent = 0
+        self._desktop: list[subprocess.Popen[str]] = []  # the display and the window manager, if it needs them
         start = self._start_chromium if name == "chromium" else self._start_firefox
         address = start(language, is_dark)
         self._socket = websocket.create_connection(address, suppress_origin=True, timeout=PATIENCE)
         if name != "chromium":
             self.call("session.new", capabilities={})
         self.call("session.subscribe", events=["log.entryAdded"])
-        self._page = self.call("browsingContext.getTree")["contexts"][0]["context"]
+        # In Firefox's first tab, the focus stays in the address bar. A page without it gets no full screen.
+        self._page = self.call("browsingContext.create", type="tab")["context"]
+        self.call("browsingContext.activate", context=self._page)
         self.prepare(UNTIL)
 
     def _start(self, *command: str) -> subprocess.Popen[str]:
@@ -92,8 +96,13 @@ class Browser:
         }
         lines = [f"user_pref({json.dumps(key)}, {json.dumps(value)});" for key, value in preferences.items()]
         pathlib.Path(self._folder.name, "user.js").write_text("\n".join(lines))
+        # Without a display and a window manager, Firefox has no full screen, and no pictures in its clipboard.
+        self._desktop.append(self._start("Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "1600x1200x24"))
+        on_display = ("env", "-u", "WAYLAND_DISPLAY", "DISPLAY=:" + read_address(self._desktop[0], r"^(\d+)$"))
+        self._desktop.append(self._start(*on_display, "openbox", "--startup", "echo managing"))
+        read_address(self._desktop[1], "(managing)")
         self._process = self._start(
-            "firefox-esr", "--headless", "--no-remote", "--profile", self._folder.name, "--remote-debugging-port", "0"
+            *on_display, "firefox-esr", "--no-remote", "--profile", self._folder.name, "--remote-debugging-port", "0"
         )
         return read_address(self._process, r"BiDi listening on (ws://\S+)") + "/session"
 
@@ -109,6 +118,9 @@ class Browser:
             self.call("browser.close")
             self._socket.close()
         self._process.communicate(timeout=PATIENCE)
+        for process in reversed(self._desktop):
+            process.terminate()
+            process.communicate(timeout=PATIENCE)
         self._folder.cleanup()
 
     def call(self, method: str, **parameters: object) -> Any:
@@ -125,6 +137,11 @@ class Browser:
                 if "error" in message:
                     raise RuntimeError(f"{self.name}: {method}: {message['message']}")
                 return message["result"]
+
+    def tell_chromium(self, method: str, **parameters: object) -> None:
+        """Sends a command of the DevTools protocol, which only Chromium has."""
+        session = self.call("goog:cdp.getSession", context=self._page)["session"]
+        self.command("goog:cdp.sendCommand", {"method": method, "params": parameters, "session": session})
 
     def resize(self, width: int, height: int, pixel_ratio: float = 1) -> None:
         viewport = {"width": width, "height": height}
@@ -173,6 +190,12 @@ class Browser:
     def click(self, x: float, y: float, pointer: str = "mouse", button: int = 0) -> None:
         self.drag([(x, y)], pointer, button)
 
+    def double_click(self, x: float, y: float) -> None:
+        click = [{"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}]
+        moves = [{"type": "pointerMove", "x": round(x), "y": round(y)}, *click, *click]
+        source = {"type": "pointer", "id": "mouse", "actions": moves}
+        self.call("input.performActions", context=self._page, actions=[source])
+
     def drag(self, way: list[tuple[float, float]], pointer: str = "mouse", button: int = 0) -> None:
         """Presses a button at the first point, and releases it at the last."""
         moves: list[dict[str, object]] = [{"type": "pointerMove", "x": round(x), "y": round(y)} for x, y in way]
@@ -191,6 +214,12 @@ class Browser:
     def write(self, text: str) -> None:
         for letter in text:
             self.press(letter)
+
+    def hold(self, key: str, repeats: int) -> None:
+        """Holds a key down until it has been repeated so often."""
+        strokes = [{"type": "keyDown", "value": key}] * repeats + [{"type": "keyUp", "value": key}]
+        source = {"type": "key", "id": "keys", "actions": strokes}
+        self.call("input.performActions", context=self._page, actions=[source])
 
     def picture(self, file: pathlib.Path) -> None:
         data = self.call("browsingContext.captureScreenshot", context=self._page)["data"]

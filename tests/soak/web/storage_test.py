@@ -29,9 +29,11 @@ const FS = {
     writeFile: (path, content) => FS.write(path, content),
 };
 window.change = bytes => FS.writeFile(`${kHome}/run`, new Uint8Array(bytes).map(() => 256 * Math.random())).size;
-window.flotilla_entry = async program => ({FS, callMain: () => program.onReloadTarget('', 0)});
+document.getElementById('program').appendChild(document.createElement('div')).attachShadow({mode: 'open'});
+window.flotilla_entry = async program => ({FS, callMain: () => program.onReloadTarget('{}')});
 """
 RUNS = "document.body.classList.contains('runs')"
+STORED_FILES = "openStorage().then(stored => finished(stored.transaction('files').objectStore('files').count()))"
 NOTICE = "document.getElementById('storage')"
 
 
@@ -45,13 +47,7 @@ def try_page(browser: Browser, address: str) -> None:
     assert browser.run(f"{NOTICE}.hidden")
 
     origin = address.rstrip("/")
-    page = browser.call("browsingContext.getTree")["contexts"][0]["context"]
-    session = browser.call("goog:cdp.getSession", context=page)["session"]
-
-    def tell_browser(method: str, **parameters: object) -> None:
-        browser.command("goog:cdp.sendCommand", {"method": method, "params": parameters, "session": session})
-
-    tell_browser("Storage.overrideQuotaForOrigin", origin=origin, quotaSize=1_000_000)
+    browser.tell_chromium("Storage.overrideQuotaForOrigin", origin=origin, quotaSize=1_000_000)
     browser.open(address)
     browser.wait("program", RUNS)
     browser.run("change(5_000_000)")
@@ -59,9 +55,10 @@ def try_page(browser: Browser, address: str) -> None:
     browser.run("change(10)")
     browser.wait("end of the notice", f"{NOTICE}.hidden")
 
-    tell_browser("Storage.clearDataForOrigin", origin=origin, storageTypes="indexeddb")
+    browser.tell_chromium("Storage.clearDataForOrigin", origin=origin, storageTypes="indexeddb")
     browser.run("change(10)")
     wait_for_notice(browser, "cannot write")
+    assert browser.run(STORED_FILES) == 0  # the visitor has cleared them
 
     browser.prepare("() => { IDBObjectStore.prototype.getAll = () => { throw new Error('damaged'); }; }")
     browser.open(address)
@@ -77,7 +74,7 @@ def try_page(browser: Browser, address: str) -> None:
 def main() -> None:
     with tempfile.TemporaryDirectory(prefix="flotilla-") as name:
         folder = pathlib.Path(name)
-        for file in ("index.html", "page.css", "page.js", "storage.js"):
+        for file in ("index.html", "page.css", "page.js", "requests.js", "storage.js"):
             shutil.copy(WEB / file, folder)
         (folder / "flotilla.js").write_text(PROGRAM)
         for file in ("bold.ttf", "zh.ttf", "flotilla.wasm.pack", "worker.js"):

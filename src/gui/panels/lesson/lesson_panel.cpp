@@ -116,8 +116,9 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
                   << m_ui->backButton << m_ui->allButton);
     commands->when(CommandId::LessonAnswer, this, [this] { m_predictions->focusNextAnswer(); });
     connect(m_predictions, &Predictions::answered, this, &LessonPanel::showPage);
-    connect(m_predictions, &Predictions::judged, this,
-            [this](int number, bool isRight) { Q_EMIT predicted(m_telling->file, number, isRight); });
+    connect(m_predictions, &Predictions::judged, this, [this](int number, bool isRight) {
+        Q_EMIT predicted(m_telling->file, number, isRight);
+    });
     connect(m_predictions, &Predictions::revealed, this,
             [this](int number, std::optional<std::size_t> option) {
                 Q_EMIT predictionRevealed(m_telling->file, number, option);
@@ -126,8 +127,10 @@ LessonPanel::LessonPanel(SessionLink *link, Selection *selection, Commands *comm
         if (isOpen() && m_predictions->isWaiting())
             m_ui->nextButton->setText(nextWords());
     };
-    connect(m_ui->pageArea->verticalScrollBar(), &QScrollBar::valueChanged, m_predictions, nameNext);
-    connect(m_ui->pageArea->verticalScrollBar(), &QScrollBar::rangeChanged, m_predictions, nameNext);
+    connect(m_ui->pageArea->verticalScrollBar(), &QScrollBar::valueChanged, m_predictions,
+            nameNext);
+    connect(m_ui->pageArea->verticalScrollBar(), &QScrollBar::rangeChanged, m_predictions,
+            nameNext);
     connect(m_ui->lookButton, &QPushButton::clicked, this,
             [this] { Q_EMIT panelRequested(m_lookedPanel); });
     m_ui->lookButton->hide();
@@ -251,8 +254,8 @@ void LessonPanel::beginRun()
 void LessonPanel::showSnapshot(const Snapshot &snapshot)
 {
     const bool isFirst = !m_cue;
-    const Cue cue{snapshot.lesson, snapshot.branches, snapshot.playing, snapshot.past,
-                  snapshot.glidesTo, snapshot.headsFor};
+    const Cue cue{snapshot.lesson, snapshot.branches, snapshot.playing,
+                  snapshot.past,   snapshot.glidesTo, snapshot.headsFor};
     const bool isNews = std::exchange(m_cue, cue) != cue;
     const int branch = snapshot.branches ? snapshot.branches->current : 1;
     const bool isTold = snapshot.isLesson();
@@ -266,12 +269,15 @@ void LessonPanel::showSnapshot(const Snapshot &snapshot)
     } else if (!snapshot.branches || branch == m_branch || !snapshot.branches->find(m_branch)) {
         m_telling.reset(); // another run, and no way back
     }
+    if (isFirst && m_isOtherRun)
+        m_hasOpenedAtEnd = isTold && m_telling->isOver && !m_isRecovering;
     if (isFirst && m_isOtherRun && !std::exchange(m_isRecovering, false)
         && (!snapshot.branches || snapshot.branches->all.size() <= 1))
         m_predictions->forget();
     if (isTurned) {
         m_turnedTo = m_telling->pages.size() - 1;
-        if (snapshot.traceFile.isEmpty()) // else all pages are there before they are read
+        // The pages of a trace are all there before they are read.
+        if (snapshot.traceFile.isEmpty() && !m_hasOpenedAtEnd)
             keepProgress(*m_telling, !shown().can.isRealTime());
     }
     if (isTold && snapshot.headsFor)
@@ -334,7 +340,8 @@ void LessonPanel::showPage()
     const LessonState::Page &current = m_telling->pages[page];
     if (!current.looks.contains(u"luck") || !shown().can.repeats)
         m_luck->forget();
-    else if (const auto wait = holds ? waitForLeader(shown().timeline, current.moment) : std::nullopt)
+    else if (const auto wait =
+                 holds ? waitForLeader(shown().timeline, current.moment) : std::nullopt)
         m_luck->ask(*wait);
 }
 
@@ -369,7 +376,8 @@ void LessonPanel::showQuestion()
     const bool mayAnswer =
         isOpen() && m_telling == shown().lesson && m_telling->trouble.isEmpty()
         && (!shown().traceFile.isEmpty()
-            || (page + 1 == m_telling->pages.size() && !shown().playing && !m_telling->isTaskUnderWay
+            || (page + 1 == m_telling->pages.size() && !shown().playing
+                && !m_telling->isTaskUnderWay
                 && (m_telling->waits != LessonState::Waits::No || m_telling->isOver)));
     const bool holds = isOpen() && m_telling == shown().lesson && !isAstray();
     m_predictions->show(holds ? m_telling : nullptr, page, mayAnswer);
@@ -383,8 +391,8 @@ QString LessonPanel::openQuestion() const
     const LessonState::Question *question = m_predictions->open();
     if (!question || !shown().view || shown().playing)
         return {};
-    const bool isThen = shown().can.isRealTime() ? !shown().past
-                                                    : shown().view->now == question->at;
+    const bool isThen =
+        shown().can.isRealTime() ? !shown().past : shown().view->now == question->at;
     return isThen ? lessonText(question->text) : QString();
 }
 
@@ -442,9 +450,9 @@ void LessonPanel::showTask()
     for (const QString &answer : page.answers)
         steps << actionWords(answer);
     const QString task = steps.join(tr(", then "));
-    m_help->setWords(offersPage                       ? tr("Back to the page")
+    m_help->setWords(offersPage                         ? tr("Back to the page")
                      : task.isEmpty() || isBelowStage() ? tr("Show me")
-                                                      : task.front().toUpper() + task.mid(1));
+                                                        : task.front().toUpper() + task.mid(1));
     if (isBelowStage()) // the page needs every row there
         m_ui->taskGrid->addWidget(m_help, 0, 1);
     else
@@ -509,7 +517,8 @@ void LessonPanel::pointAt(const QStringList &looks)
             panel = panelNamed(look);
     }
     for (const MessageView &flying : shown().view->inFlight)
-        if (looks.contains(QStringLiteral("message.") + QLatin1StringView(typeName(*flying.message))))
+        if (looks.contains(QStringLiteral("message.")
+                           + QLatin1StringView(typeName(*flying.message))))
             lit.messages.push_back(flying.id);
     selection().light(lit);
     m_lookedPanel = panel.value_or(CommandId::ShowLessons);

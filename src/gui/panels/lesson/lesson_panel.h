@@ -79,6 +79,11 @@ public:
     bool answerWith(const Hit &what);
     /// Returns the number of the page that the reader sees, from 1; 0 if no lesson is open.
     [[nodiscard]] std::size_t shownPage() const { return isOpen() ? pageNow() + 1 : 0; }
+    /// As shownPage(), but returns 0 too if the run has left the lesson, as in free play.
+    [[nodiscard]] std::size_t followedPage() const
+    {
+        return isOpen() && !isAstray() ? shownPage() : 0;
+    }
 
 Q_SIGNALS:
     /// Emitted when a prediction has been judged, once per reading. number: of the question in its lesson, from 1.
@@ -157,7 +162,7 @@ private:
     std::unique_ptr<Ui::LessonPanel> m_ui;
     Predictions *m_predictions = nullptr;
     LuckView *m_luck = nullptr; ///< of a page with `look luck`
-    LessonStatePtr m_telling;       ///< null: no lesson is open
+    LessonStatePtr m_telling;   ///< null: no lesson is open
     int m_branch = 1;           ///< that it is told on
     std::optional<Cue> m_cue;   ///< of the last frame; empty before the first one
     bool m_isOtherRun = true;   ///< than before the first frame, and not only another branch
@@ -165,10 +170,13 @@ private:
     AnswerButton *m_help;       ///< does the task
     bool m_showsArgument = false;
     bool m_isRecovering = false; ///< the next run is the same lesson, so predictions stay
+    /// True if the lesson was over when it opened, as after a link to its last page. It has not been
+    /// read then.
+    bool m_hasOpenedAtEnd = false;
     std::pair<std::size_t, const QWidget *> m_led = {}; ///< the page and widget of leadFocus()
     QString m_wayBack;
-    QStringList m_announced;    ///< the parts of the page, as of announcePage()
-    QStringList m_looks;        ///< what is pointed at
+    QStringList m_announced; ///< the parts of the page, as of announcePage()
+    QStringList m_looks;     ///< what is pointed at
     QString m_pageText; ///< as the file has it; "" unless the page is about the run that is shown
     CommandId m_lookedPanel = CommandId::ShowLessons; ///< the panel among them
 };
