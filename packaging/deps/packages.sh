@@ -66,6 +66,8 @@ web - fonts-dejavu-core
 web - fonts-droid-fallback
 browsers chromedriver chromium-driver
 browsers firefox-esr firefox-esr
+browsers Xvfb xvfb
+browsers openbox openbox
 browsers - python3-websocket
 LIST
 }

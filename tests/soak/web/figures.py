@@ -31,7 +31,8 @@ def words(figures: str) -> str:
 
 
 def main(names: list[str]) -> None:
-    print(f"page: {sum(file.stat().st_size for file in PAGE.iterdir()) / 1e6:.1f} MB")
+    first_visit = [file for file in PAGE.iterdir() if file.name != "zh-whole.ttf.pack"]
+    print(f"first visit: {sum(file.stat().st_size for file in first_visit) / 1e6:.1f} MB")
     for servers in (5, 15):
         with tempfile.TemporaryDirectory() as home:
             command = [DESKTOP / "flotilla", "--simulated", "--measure", link_to(servers)]

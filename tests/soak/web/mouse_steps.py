@@ -130,9 +130,7 @@ def type_into_dialogs(window: Window) -> None:
     window.wait("serversBox", "7")
     browser.press(ESC)
     browser.wait("end of the dialog", "!find('serversBox')")
-    browser.press(CTRL, "k")
-    window.wait("paletteLine")
-    browser.write("Open link" + ENTER)
+    window.command("Open link")
     write("#lesson=2" + ENTER)
     window.wait("titleLabel", "Heartbeats")
 

@@ -12,9 +12,12 @@ import time
 from collections.abc import Callable
 
 from browser import CTRL, DOWN, END, ENTER, HOME, LEFT, RIGHT, SHIFT, UP, Browser
+from clipboard_steps import CLIPBOARD_STEPS
 from mouse_steps import LOGS, MOUSE_STEPS
 from reload_steps import RELOAD_STEPS
+from screen_steps import SCREEN_STEPS
 from server import served
+from text_steps import TEXT_STEPS
 from traces import compare_traces
 from window import Window, link_to_run
 
@@ -30,26 +33,6 @@ NEXT_STEP = """[find('helpButton') ?? find('nextButton')].map(button => button &
 })"""
 
 ASSIGNMENT = 'assignment "Week 3"\nsituation electable points=2\nS1: 1 2\nS2: 1\nS3: 1 2\nend\n'
-
-# Stands in for the browser's dialogs: chooses a file with this text, and keeps a download in 'saved'.
-FILE_DIALOGS = """(text => {
-    const addressOf = URL.createObjectURL;
-    let offered;
-    URL.createObjectURL = blob => addressOf(offered = blob);
-    addEventListener('click', event => {
-        const {target} = event;
-        if (target.type === 'file') {
-            event.preventDefault();
-            const chosen = new DataTransfer();
-            chosen.items.add(new File([text], 'week3.assignment'));
-            target.files = chosen.files;
-            setTimeout(() => target.dispatchEvent(new Event('change')));
-        } else if (target.download) {
-            event.preventDefault();
-            window.saved = offered.text();
-        }
-    }, true);
-})"""
 
 
 def use(window: Window) -> None:
@@ -202,10 +185,7 @@ def ask(window: Window) -> None:
 
 def hand_in(window: Window) -> None:
     """Answers an assignment, and has the desktop program grade the download."""
-    window.open()
-    window.wait("beginButton")
-    window.browser.run(f"{FILE_DIALOGS}({json.dumps(ASSIGNMENT)})")
-    window.browser.press(CTRL, "o")
+    window.open_file("week3.assignment", ASSIGNMENT)
     window.click("nameEdit")
     window.browser.write("Ada" + ENTER)
     window.click("leadButton", "Open the task")
@@ -220,7 +200,7 @@ def hand_in(window: Window) -> None:
     with tempfile.TemporaryDirectory() as folder:
         assignment, answers = pathlib.Path(folder, "week3.assignment"), pathlib.Path(folder, "ada.txt")
         assignment.write_text(ASSIGNMENT)
-        answers.write_text(window.browser.wait("download", "window.saved"), encoding="utf-8")
+        answers.write_text(window.browser.wait("download", "saved[0]?.text()"), encoding="utf-8")
         table = subprocess.check_output([DESKTOP / "flotilla-cli", "grade", assignment, answers], text=True)
     assert [(row["status"], row["points"]) for row in csv.DictReader(table.splitlines())] == [("ok", "2")], table
 
@@ -260,7 +240,7 @@ def try_browser(name: str) -> None:
         with served(PAGE) as address:
             window = Window(browser, address)
             for step in (use, use_keys, take_steps, ask_luck, learn, practise, open_link, ask, hand_in, judge_logs,
-                         fit_phone, *MOUSE_STEPS, *RELOAD_STEPS):
+                         fit_phone, *MOUSE_STEPS, *RELOAD_STEPS, *SCREEN_STEPS, *CLIPBOARD_STEPS, *TEXT_STEPS):
                 window.forget()
                 do(step)
         do(open_offline)

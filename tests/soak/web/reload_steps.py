@@ -2,11 +2,28 @@
 
 from __future__ import annotations
 
-from browser import BACKSPACE, CTRL, ENTER
+import pathlib
+
+from browser import BACKSPACE, CTRL, ENTER, HOME, RIGHT, SHIFT
 from mouse_steps import LOGS
 from window import Window, link_to_run
 
 IS_TOLD = "flotilla.look().includes('open in another window or tab')"
+BRANCH_ROW = "JSON.parse(flotilla.look()).find(part => part.role == 'TreeItem' && part.text.startsWith('crash S2'))"
+TRACE = pathlib.Path(__file__).resolve().parents[2] / "released/38fe43f/trace.ndjson"
+
+# Keeps the page's connections to its database in 'connections', and counts the changes of its history entry.
+WATCH_STORAGE = """() => {
+    window.connections = [];
+    const transaction = IDBDatabase.prototype.transaction;
+    IDBDatabase.prototype.transaction = function (...parameters) {
+        connections.push(this);
+        return transaction.apply(this, parameters);
+    };
+    window.replacements = 0;
+    const replaceState = history.replaceState.bind(history);
+    history.replaceState = (...parameters) => (++replacements, replaceState(...parameters));
+}"""
 
 
 def crash(window: Window, server: str) -> None:
@@ -122,4 +139,90 @@ def open_files_without_times(window: Window) -> None:
     assert crashed_servers(window) == ["S3"]
 
 
-RELOAD_STEPS = (reload_after_return, reload_after_action, load_two_tabs, reload_after_link, open_files_without_times)
+def reload_after_deleting_branch(window: Window) -> None:
+    window.open(link_to_run("cluster 3\nat 1s\n") + "&at=1")
+    window.wait(text="leader")
+    window.browser.press(HOME)
+    window.wait("toPresentButton", condition="part.enabled")
+    crash(window, "S2")
+    window.command("Back to where the branch began")
+    window.wait(text="S2", condition="part.value != 'crashed'")
+    window.browser.press(CTRL, "8")
+    row = window.settled("row of the branch", BRANCH_ROW)
+    window.browser.click(row["x"], row["y"])
+    window.command("Delete the branch")
+    window.wait(text="Restore it")
+    window.browser.wait("end of the branch's row", f"!{BRANCH_ROW}")
+    window.reload()
+    window.wait(text="leader")
+    window.click("ShowFeedTab")
+    window.browser.press(CTRL, "8")
+    window.wait_for_words("original run")
+    assert not window.browser.run(BRANCH_ROW)
+
+
+def reload_after_speed(window: Window) -> None:
+    """Chooses a speed while the run is paused."""
+    window.open()
+    begin_and_crash(window, "S1")
+    window.reload()
+    usual = window.wait("speedLabel", "normal")["text"]
+    window.browser.press(CTRL, SHIFT, RIGHT)
+    chosen = window.wait("speedLabel", condition=f"part.text != '{usual}'")["text"]
+    window.reload()
+    window.wait("speedLabel", chosen)
+
+
+def reload_after_lesson_file(window: Window) -> None:
+    window.open_file("talk.flotilla", 'cluster 3\nrun 1s\nsay "One"\nrun 1s\nsay "Two"\n')
+    window.wait("placeLabel", "1 of 2")
+    window.reload()
+    window.wait_for_words("The run is kept, but the pages of “talk.flotilla” are not.")
+
+
+def reload_after_trace(window: Window) -> None:
+    window.open_file("old.ndjson", TRACE.read_text())
+    window.wait("submitEdit", condition="!part.enabled")
+    window.reload()
+    window.wait_for_words("The trace “old.ndjson” was not kept.")
+
+
+def reload_after_link_with_time(window: Window) -> None:
+    window.open("#scenario=partition&at=0.5")
+    window.wait_for_words("leader_logs.db · entries up to 2")
+    window.wait("placeLabel")
+    window.reload()
+    window.wait_for_words("leader_logs.db · entries up to 2")
+
+
+def reload_after_held_key(window: Window) -> None:
+    """Reloads at once after many keys in the user's own logs. Safari allows 100 changes of a history entry."""
+    window.browser.prepare(WATCH_STORAGE)
+    window.open(LOGS)
+    window.click("logsEdit")
+    window.browser.write(ENTER + "# ")
+    window.browser.hold("x", 250)
+    window.browser.write("!")
+    assert window.browser.run("replacements") < 10
+    window.reload()
+    assert window.wait("logsEdit")["value"].endswith("x" * 250 + "!")
+    assert not window.browser.run("find('keepButton')")
+
+
+def reload_after_closed_database(window: Window) -> None:
+    """Closes the connection to the database, as Safari does while the page is in the background."""
+    window.browser.prepare(WATCH_STORAGE)
+    window.open()
+    begin_and_crash(window, "S1")
+    window.browser.run("connections.splice(0).forEach(connection => connection.close())")
+    crash(window, "S2")
+    window.browser.wait("new connection", "new Set(connections).size > 1")
+    window.reload()
+    assert crashed_servers(window) == ["S1", "S2"]
+
+
+RELOAD_STEPS = (
+    reload_after_return, reload_after_action, load_two_tabs, reload_after_link, open_files_without_times,
+    reload_after_deleting_branch, reload_after_speed, reload_after_lesson_file, reload_after_trace,
+    reload_after_link_with_time, reload_after_held_key, reload_after_closed_database,
+)  # fmt: skip

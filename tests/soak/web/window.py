@@ -7,7 +7,7 @@ import json
 import zlib
 from typing import Any
 
-from browser import Browser
+from browser import CTRL, ENTER, Browser
 
 LAYOUT_TURNS = 5  # of the event loop: a change passes through nested layouts one by one
 
@@ -16,6 +16,27 @@ HELPERS = """() => {
     window.find = (name, text = '') => JSON.parse(window.flotilla?.look?.() ?? '[]').find(part =>
         ['', part.name].includes(name) && part.width && ['', part.text, part.value].includes(text));
 }"""
+
+# Stands in for the browser's dialogs: chooses a file with this name and text, and adds downloads to 'saved'.
+FILE_DIALOGS = """((name, text) => {
+    const addressOf = URL.createObjectURL;
+    let offered;
+    URL.createObjectURL = blob => addressOf(offered = blob);
+    window.saved = [];
+    addEventListener('click', event => {
+        const {target} = event;
+        if (target.type === 'file') {
+            event.preventDefault();
+            const chosen = new DataTransfer();
+            chosen.items.add(new File([text], name));
+            target.files = chosen.files;
+            setTimeout(() => target.dispatchEvent(new Event('change')));
+        } else if (target.download) {
+            event.preventDefault();
+            saved.push(offered);
+        }
+    }, true);
+})"""
 
 
 def link_to_run(scenario: str) -> str:
@@ -74,3 +95,26 @@ class Window:
         """Clicks a part as soon as it is enabled."""
         part = self.settled(f"{name} {text!r}", finding(name, text, "part.enabled"))
         self.browser.click(part["x"], part["y"])
+
+    def wait_for_words(self, words: str) -> None:
+        """Waits until some part of the window has these words."""
+        self.browser.wait(repr(words), f"flotilla.look().includes({json.dumps(words)})")
+
+    def has_words(self, words: str) -> bool:
+        return words in self.browser.run("flotilla.look()")
+
+    def command(self, name: str) -> None:
+        """Chooses a command in the search."""
+        self.browser.press(CTRL, "k")
+        self.wait("paletteLine")
+        self.browser.write(name + ENTER)
+
+    def replace_file_dialogs(self, name: str = "", text: str = "") -> None:
+        self.browser.run(f"{FILE_DIALOGS}({json.dumps(name)}, {json.dumps(text)})")
+
+    def open_file(self, name: str, text: str) -> None:
+        """Opens the page, and in it a file with this name and text."""
+        self.open()
+        self.wait("beginButton")
+        self.replace_file_dialogs(name, text)
+        self.browser.press(CTRL, "o")
