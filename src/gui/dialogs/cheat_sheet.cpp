@@ -104,7 +104,10 @@ CheatSheet::CheatSheet(const Commands &commands, QWidget *window) : QWidget(wind
     // As large as the sheet, where the screen has that much room.
     ensurePolished();
     const QSize room = screen()->availableSize() - QSize(40, 80);
-    resize((sheet->sizeHint() + QSize(24, 4)).boundedTo(room)); // and a scroll bar
+    const QSize wanted = sheet->sizeHint() + QSize(24, 4); // and a scroll bar
+    resize(wanted.boundedTo(room));
+    for (QLabel *name : sheet->findChildren<QLabel *>(QStringLiteral("keyName")))
+        name->setWordWrap(wanted.width() > room.width());
     move(screen()->availableGeometry().center() - rect().center());
 }
 
@@ -148,9 +151,10 @@ QWidget *CheatSheet::widgetOf(const Group &group)
     int row = 1;
     for (const Line &line : group.lines) {
         auto *name = new QLabel(line.name);
+        name->setObjectName(QStringLiteral("keyName"));
         name->setTextFormat(Qt::PlainText);
         grid->addWidget(name, row, 0);
-        grid->addWidget(capsOf(line.keys), row++, 1);
+        grid->addWidget(capsOf(line.keys), row++, 1, Qt::AlignVCenter);
     }
     return widget;
 }

@@ -1,19 +1,17 @@
 #include "gui/widgets/growing.h"
 
-#include <QLayout>
-#include <QScreen>
-#include <QWidget>
+#include "gui/widgets/screen_fit.h"
 
-#include <algorithm>
+#include <QLayout>
+#include <QWidget>
 
 namespace flotilla {
 
 void growToText(QWidget *window)
 {
-    const int needed = std::min(window->layout()->totalHeightForWidth(window->width()),
-                                window->screen()->availableSize().height());
+    const int needed = window->layout()->totalHeightForWidth(window->width());
     if (window->isVisible() && needed > window->height())
-        window->resize(window->width(), needed);
+        fitToScreen(window);
 }
 
 } // namespace flotilla

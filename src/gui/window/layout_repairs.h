@@ -5,9 +5,9 @@
 namespace flotilla {
 
 /// Corrects three of Qt's layout problems, in any widget of the program, when the widget is shown:
-/// * It makes a dialog tall enough for its text, up to the screen's height. Qt limits a dialog's
-///   initial size to two thirds of the screen, however large the font is.
-/// * It narrows a dialog that is wider than the screen, as on a phone.
+/// * It fits a dialog to its text and to the screen, and does so again when a phone is turned. Qt
+///   starts a dialog at no more than two thirds of the screen, or else at its minimum size.
+/// * It narrows a menu that is wider than the screen.
 /// * It restores the left padding of a spin box, which newer versions of Qt ignore.
 class LayoutRepairs : public QObject {
 public:
