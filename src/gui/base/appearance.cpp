@@ -233,6 +233,8 @@ QPalette Appearance::palette() const
 
 void Appearance::setForFingers()
 {
+    // Keys would make a context menu wider than a phone.
+    QCoreApplication::setAttribute(Qt::AA_DontShowShortcutsInContextMenus);
     if (!std::exchange(m_isForFingers, true))
         Q_EMIT changed();
 }

@@ -7,11 +7,13 @@
 #include <QAbstractScrollArea>
 #include <QApplication>
 #include <QContextMenuEvent>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
 #include <QScrollBar>
 #include <QTouchEvent>
 
+#include <algorithm>
 #include <chrono>
 #include <cmath>
 #include <utility>
@@ -38,6 +40,17 @@ QAbstractScrollArea *enclosingScrollArea(QWidget *widget)
                 || area->horizontalScrollBar()->maximum() > 0)
                 return area;
     return nullptr;
+}
+
+/// Returns `widget` if it is a menu that is too high to show all its entries, or else nullptr.
+QMenu *asScrollingMenu(QWidget *widget)
+{
+    auto *menu = qobject_cast<QMenu *>(widget);
+    const auto isOutOfSight = [menu](QAction *entry) {
+        const QRect place = menu->actionGeometry(entry);
+        return place.top() < 0 || place.bottom() >= menu->height();
+    };
+    return menu != nullptr && std::ranges::any_of(menu->actions(), isOutOfSight) ? menu : nullptr;
 }
 
 bool isByFinger(const QMouseEvent &mouse)
@@ -119,12 +132,20 @@ bool TouchHandler::handleMouseEvent(QWidget *widget, const QMouseEvent &mouse)
         m_isPressCancelled = !ends;
         if (m_scrollArea)
             scrollWithFinger(mouse.globalPosition());
+        if (m_scrolledMenu)
+            scrollMenuWithFinger(mouse.globalPosition());
         return true;
     }
     if (!m_longPressTimer.isActive()
         || distance(m_fingerPosition, mouse.globalPosition()) < QApplication::startDragDistance())
         return false;
     m_longPressTimer.stop();
+    m_scrolledMenu = asScrollingMenu(m_pressedWidget);
+    if (m_scrolledMenu) {
+        m_scrolledMenu->setActiveAction(nullptr);
+        m_isPressCancelled = true; // The release that cancelPress() sends would close the menu.
+        return true;
+    }
     m_scrollArea = m_pressedWidget
                        ? enclosingScrollArea(widgetAt(m_pressedWidget->window(), m_fingerPosition))
                        : nullptr;
@@ -141,6 +162,7 @@ void TouchHandler::handlePress(QWidget *widget, const QMouseEvent &mouse)
     m_pressedWidget = widget;
     m_fingerPosition = mouse.globalPosition();
     m_scrollArea.clear();
+    m_scrolledMenu.clear();
     m_isPressCancelled = false;
     m_longPressTimer.start(kLongPressDuration);
 }
@@ -152,6 +174,22 @@ void TouchHandler::scrollWithFinger(QPointF to)
     down->setValue(down->value() - static_cast<int>(std::lround(by.y())));
     QScrollBar *across = m_scrollArea->horizontalScrollBar();
     across->setValue(across->value() - static_cast<int>(std::lround(by.x())));
+}
+
+/// Sends the menu one wheel event for each entry that the finger has passed. QMenu has no other
+/// public way to scroll.
+void TouchHandler::scrollMenuWithFinger(QPointF to)
+{
+    const int entryHeight = m_scrolledMenu->fontMetrics().height() * 5 / 2;
+    const QPointF centre = m_scrolledMenu->rect().center();
+    while (std::abs(to.y() - m_fingerPosition.y()) >= entryHeight) {
+        const int direction = to.y() > m_fingerPosition.y() ? 1 : -1;
+        m_fingerPosition.ry() += direction * entryHeight;
+        QWheelEvent wheel(centre, m_scrolledMenu->mapToGlobal(centre), {},
+                          {0, direction * QWheelEvent::DefaultDeltasPerStep}, Qt::NoButton,
+                          Qt::NoModifier, Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(m_scrolledMenu, &wheel);
+    }
 }
 
 void TouchHandler::openContextMenu()

@@ -6,6 +6,7 @@
 #include <QPointer>
 #include <QTimer>
 
+class QMenu;
 class QMouseEvent;
 class QTouchEvent;
 class QWidget;
@@ -14,7 +15,7 @@ namespace flotilla {
 
 /// Adds touch screen gestures to the program. Qt already turns the first finger into mouse events.
 /// With this class, a long press opens the context menu, a two-finger pinch zooms, and a one-finger
-/// drag scrolls lists and texts.
+/// drag scrolls lists, texts and menus.
 class TouchHandler : public QObject {
     Q_OBJECT
 
@@ -35,6 +36,7 @@ private:
     [[nodiscard]] bool handleMouseEvent(QWidget *widget, const QMouseEvent &mouse);
     void handlePress(QWidget *widget, const QMouseEvent &mouse);
     void scrollWithFinger(QPointF to);
+    void scrollMenuWithFinger(QPointF to);
     void openContextMenu();
     /// Sends the pressed widget a mouse release outside its area, so that it does not treat the
     /// touch as a click. Sends nothing if the press is already cancelled.
@@ -47,6 +49,7 @@ private:
     /// Where the finger went down or last scrolled to, in screen coordinates.
     QPointF m_fingerPosition;
     QPointer<QAbstractScrollArea> m_scrollArea;
+    QPointer<QMenu> m_scrolledMenu;
     bool m_isPressCancelled = false; ///< True from cancelPress() until the finger is lifted.
     /// The widget that is being pinched; null if there is no pinch.
     QPointer<QWidget> m_pinchedWidget;
