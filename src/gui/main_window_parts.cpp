@@ -47,7 +47,6 @@
 #include "practice/assignment.h"
 #include "ui_main_window.h"
 
-#include <QBoxLayout>
 #include <QDir>
 
 namespace flotilla {
@@ -59,7 +58,7 @@ void MainWindow::makePanels()
     m_side = new SidePanel(m_session, m_selection, m_commands, m_ui->canvas, m_ui->centre);
     dress(m_side);
     auto *start = new StartCard(m_session, m_commands, m_side);
-    static_cast<QBoxLayout *>(m_side->eventsPanel()->layout())->insertWidget(0, start);
+    m_side->setStartCard(start);
     connectLessons(m_commands, m_side, m_opener);
     connect(start, &StartCard::lessonRequested, this,
             [this] { m_side->lessons()->open(shelfLessons().front().file); });

@@ -1,6 +1,7 @@
 #include "gui/canvas/start_card.h"
 
 #include "gui/input/commands.h"
+#include "gui/widgets/cramped.h"
 #include "gui/widgets/set_up.h"
 #include "gui/widgets/shortcut_button.h"
 #include "gui/widgets/speech.h"
@@ -14,7 +15,7 @@
 namespace flotilla {
 
 StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidget *parent)
-    : QFrame(parent), m_title(new QLabel(tr("Watch Raft at work"), this)),
+    : FittedArea(parent), m_title(new QLabel(tr("Watch Raft at work"), this)),
       m_realServersLabel(
           new QLabel(tr("These are real servers on this computer. Each has its own thread, TCP "
                         "port and SQLite file."),
@@ -40,13 +41,15 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     m_askButton->setObjectName(QStringLiteral("beginSearch"));
     m_askButton->setAccessibleName(m_askButton->text());
     m_askButton->setToolTip(search->statusTip());
-    auto *column = columnIn(this, {14, 4, 14, 4}, 8);
+    auto *content = new QWidget(this);
+    auto *column = columnIn(content, {14, 4, 14, 4}, 8);
     column->addWidget(m_title);
     column->addWidget(m_realServersLabel);
     column->addWidget(m_slowMotionLabel);
     column->addWidget(begin);
     column->addWidget(learn);
     column->addWidget(m_askButton);
+    setWidget(content);
     connect(m_askButton, &QPushButton::clicked, search, &QAction::trigger);
     connect(learn, &QPushButton::clicked, this, &StartCard::lessonRequested);
     connect(
@@ -69,21 +72,20 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     hide();
 }
 
-/// Uses a compact form while the side panel is below the stage, because there is little height
-/// there. The compact form has no labels, and flatter buttons.
+/// Uses a compact form where there is little height. It has no labels, and flatter buttons.
 void StartCard::resizeEvent(QResizeEvent *event)
 {
-    const bool isBelowStage = width() > window()->width() / 2;
-    if (isBelowStage != m_title->isHidden()) {
-        m_title->setHidden(isBelowStage);
-        m_slowMotionLabel->setHidden(isBelowStage);
-        layout()->setSpacing(isBelowStage ? 5 : 8);
-        m_realServersLabel->setVisible(m_hasRealServers && !isBelowStage);
+    const bool isCompact = isCramped(*this);
+    if (isCompact != m_title->isHidden()) {
+        m_title->setHidden(isCompact);
+        m_slowMotionLabel->setHidden(isCompact);
+        widget()->layout()->setSpacing(isCompact ? 5 : 8);
+        m_realServersLabel->setVisible(m_hasRealServers && !isCompact);
         for (QPushButton *button : findChildren<QPushButton *>())
-            button->setStyleSheet(
-                isBelowStage ? QStringLiteral("QPushButton { padding: 3px 14px; }") : QString());
+            button->setStyleSheet(isCompact ? QStringLiteral("QPushButton { padding: 3px 14px; }")
+                                            : QString());
     }
-    QFrame::resizeEvent(event);
+    FittedArea::resizeEvent(event);
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QFrame>
+#include "gui/widgets/fitted_area.h"
 
 class QLabel;
 class QPushButton;
@@ -13,7 +13,7 @@ class SessionLink;
 /// The welcome card above the event list. It offers to start the run, to open the first lesson, or
 /// to ask a question. It appears for a run on the built-in servers that has no events yet, except
 /// for a lesson. It disappears when time starts to run or the history is shown.
-class StartCard : public QFrame {
+class StartCard : public FittedArea {
     Q_OBJECT
 
 public:

@@ -40,7 +40,7 @@ constexpr int kBusyTries = 3;
 /// A name is cut at so many times the size of type.
 constexpr qreal kWidestColumn = 14;
 /// So many times the size of type is high enough for all lines around the table.
-constexpr qreal kSpacious = 16;
+constexpr qreal kSpacious = 19;
 
 /// The least widths of columns in the size of type, by what the file calls them; numbers are shown whole,
 /// and the command gets its room before the columns behind it.

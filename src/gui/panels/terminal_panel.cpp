@@ -34,6 +34,7 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_output->setAttribute(Qt::WA_InputMethodEnabled);
     m_output->setTabChangesFocus(true);
     m_output->setFrameShape(QFrame::NoFrame);
+    m_output->setMinimumHeight(fontMetrics().height());
     m_output->setMaximumBlockCount(kMostOutputLines);
     m_input->setObjectName(QStringLiteral("terminalInput"));
     m_input->setAccessibleName(tr("Command for etcd"));

@@ -254,14 +254,47 @@ void SidePanel::showPanel(std::optional<CommandId> name)
     if (placement == Placement::Faults)
         m_lastFaultPanel = *name;
     m_faultSubTabs->setVisible(placement == Placement::Faults && faultPanels().size() > 1);
-    m_faultButtons->setVisible(placement == Placement::Faults
-                               && !lessons()->isOpen() // Leaves room for a lesson's task.
-                               && (*m_commands)[CommandId::CrashLeader]->isVisible());
+    updateFaultButtons();
     m_moreTab->setChecked(placement == Placement::More);
     m_panelTitle->setVisible(placement == Placement::More);
     (*m_commands)[CommandId::HidePanel]->setChecked(!name);
     setHidden(!name);
     updateGeometry();
+}
+
+/// Shows the buttons above the panels of "Faults", unless a lesson's task or the panel itself needs
+/// their room. The menu Cluster has the same commands.
+void SidePanel::updateFaultButtons()
+{
+    constexpr int kLeastPixels = 260;
+    // Count the notices' height too, so that a notice does not move the panel's controls.
+    const bool hasRoom = parentWidget()->height() - y() >= kLeastPixels;
+    m_faultButtons->setVisible(m_shownPanel == m_lastFaultPanel && hasRoom && !lessons()->isOpen()
+                               && (*m_commands)[CommandId::CrashLeader]->isVisible());
+}
+
+void SidePanel::resizeEvent(QResizeEvent *event)
+{
+    updateFaultButtons();
+    QWidget::resizeEvent(event);
+}
+
+void SidePanel::setStartCard(QWidget *card)
+{
+    constexpr int kStretch = 100; // The card gets its height before the list does.
+    m_startCard = card;
+    static_cast<QBoxLayout *>(m_eventsPanel->layout())->insertWidget(0, card, kStretch);
+}
+
+QSize SidePanel::sizeHint() const
+{
+    constexpr int kStartCardEms = 12;
+    constexpr int kPanelEms = 21;
+    int ems = kPanelEms;
+    // The user reads events and lessons while watching the stage, so they leave it its room.
+    if (m_shownPanel == CommandId::ShowFeed || m_shownPanel == CommandId::ShowLessons)
+        ems = m_startCard != nullptr && m_startCard->isVisibleTo(this) ? kStartCardEms : 0;
+    return {m_faultSubTabs->sizeHint().width(), ems * fontInfo().pixelSize()};
 }
 
 /// Returns a minimum size whose height depends on the current panel. QStackedWidget would also

@@ -50,12 +50,20 @@ public:
     /// Shows a panel like showPanel(), unless an input field of the current panel has the focus.
     void showPanelUnlessTyping(CommandId name);
 
+    /// Puts `card` above the event list.
+    void setStartCard(QWidget *card);
     void setTheme(const Theme &theme);
+    /// Returns a size whose height the current panel asks for on a phone, or 0 if it takes what it
+    /// gets. The height ignores the panel's content, so that the stage holds still.
+    [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     /// Emitted by choose().
     void panelChosen();
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     /// Where the user finds a panel: in a tab of its own, in a sub-tab of "Faults", or in the
@@ -73,6 +81,7 @@ private:
     /// Returns the panels of the "Faults" tab that are available in this run.
     [[nodiscard]] QList<CommandId> faultPanels() const;
     QToolButton *addTab(QWidget *row, CommandId name);
+    void updateFaultButtons();
 
     Selection *m_selection;
     Commands *m_commands;
@@ -84,6 +93,7 @@ private:
     QLabel *m_panelTitle;
     QStackedWidget *m_stack;
     QMenu *m_moreMenu;
+    QWidget *m_startCard = nullptr;
     QToolButton *m_faultsTab = nullptr;
     QToolButton *m_moreTab = nullptr;
     LessonPanel *m_lessonPanel = nullptr;

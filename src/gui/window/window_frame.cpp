@@ -25,9 +25,15 @@ constexpr int kMinLandscapeEms = 38;
 
 constexpr int kWidestPhonePixels = 440;
 constexpr int kGripPixels = 4;
+/// The height that shows one button of a notice, at its size for fingers.
+constexpr int kMinNoticePixels = 48;
 /// The usual share of the window's height for the tabs and everything under them, if the side panel
 /// is open below the stage.
 constexpr int kSideBelowHeightPercent = 30;
+// The heights of the stage on a phone, in ems. A panel that would leave the stage less than the
+// usual height replaces the timeline.
+constexpr int kMinPhoneStageEms = 14;
+constexpr int kUsualPhoneStageEms = 18;
 
 /// Removes a row of `height` pixels from the top or bottom of `room`, and returns the row. A
 /// further `gap` pixels are removed for a separator line.
@@ -159,6 +165,15 @@ void WindowFrame::layOutParts()
             || (isPhone && m_parts.lessonList->isVisibleTo(this)))
             below = std::max(below + std::exchange(timeline, 0), isPhone ? height() / 2 : 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
+        // On a phone, a panel that asks for more height takes it from the stage.
+        if (const int asked = m_parts.sidePanel->sizeHint().height();
+            isPhone && isOpen && asked > 0) {
+            const int wanted = tabsHeight + asked + neededHeight(*m_parts.lessonButtons, width());
+            const int most = room.height() - m_stageFontSize * kMinPhoneStageEms;
+            below = std::max(below, std::min(wanted, most));
+            if (room.height() - below - timeline < m_stageFontSize * kUsualPhoneStageEms)
+                timeline = 0;
+        }
         side = sliceOffRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
         tabs = sliceOffRow(side, Qt::TopEdge, tabsHeight, 1);
     } else {
@@ -185,14 +200,15 @@ void WindowFrame::layOutParts()
 }
 
 /// Divides `column` among the side panel, the notices and the lesson buttons. The notices can
-/// always take one third of the height above the buttons. They can take up to two thirds, as long
-/// as the panel keeps its minimum height.
+/// always take one third of the height above the buttons, or kMinNoticePixels. They can take up to
+/// two thirds, as long as the panel keeps its minimum height.
 void WindowFrame::placeSideColumn(QRect column)
 {
     m_parts.lessonButtons->setGeometry(
         sliceOffRow(column, Qt::BottomEdge, neededHeight(*m_parts.lessonButtons, column.width())));
     const int spare = column.height() - m_parts.sidePanel->minimumSizeHint().height();
-    const int most = std::clamp(spare, column.height() / 3, column.height() * 2 / 3);
+    const int least = std::max(column.height() / 3, kMinNoticePixels);
+    const int most = std::min(std::max(spare, least), column.height() * 2 / 3);
     const int wanted = m_noticeArea->contentHeight(column.width());
     m_noticeArea->setMaximumHeight(wanted);
     m_noticeArea->setGeometry(sliceOffRow(column, Qt::BottomEdge, std::min(wanted, most)));

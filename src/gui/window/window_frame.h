@@ -15,7 +15,7 @@ struct Theme;
 ///     Wide window:                    Narrow window, as on a phone:
 ///     top bar  | tabs                 top bar
 ///     stage    | side panel           stage
-///              | notices              timeline, unless lesson buttons are shown
+///              | notices              timeline, unless the panel needs its room
 ///     timeline | lesson buttons       tabs, side panel, notices, lesson buttons
 ///
 /// While the side panel is hidden, the stage takes its space. Visible notices then take half of the
@@ -47,7 +47,7 @@ public:
     void setChosenSideWidth(int pixels);
     /// Sets the stage's theme, whose font size determines the width of the side panel.
     void setTheme(const Theme &theme);
-    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 300}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 240}; }
 
 Q_SIGNALS:
     void sideWidthChosen();

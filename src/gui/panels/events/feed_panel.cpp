@@ -85,6 +85,7 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     list->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(list, &QWidget::customContextMenuRequested, this, &FeedPanel::showMenu);
     connect(this, &Panel::resized, this, &FeedPanel::fitUpNext);
+    connect(this, &Panel::resized, this, &FeedPanel::showCount);
     setUpStory();
     connectFilters();
     showList();
@@ -303,7 +304,11 @@ void FeedPanel::showEndpoints(const ClusterView &view)
 void FeedPanel::showCount()
 {
     const bool filters = listsEvents() ? m_filter->isOn() : m_story->hasText();
-    m_ui->filterBar->setVisible(filters || m_model->rowCount() > 0 || m_story->told() > 0);
+    // On a short phone, the filters would leave no room for the list.
+    const bool hasRoom = height() >= 3 * m_ui->textEdit->sizeHint().height() || listsEvents()
+                         || m_ui->textEdit->hasFocus();
+    m_ui->filterBar->setVisible(filters
+                                || (hasRoom && (m_model->rowCount() > 0 || m_story->told() > 0)));
     m_ui->countLabel->setVisible(filters);
     m_ui->clearButton->setVisible(filters);
     const QLocale locale;
@@ -340,6 +345,7 @@ void FeedPanel::setTheme(const Theme &theme)
     m_delegate->setTheme(theme);
     m_upNext->setTheme(theme);
     m_storyView->setTheme(theme);
+    m_storyView->setMinimumHeight(fontMetrics().height()); // The start card needs the rest.
     fitUpNext();
     QHeaderView *rows = m_ui->feedView->verticalHeader();
     rows->setMinimumSectionSize(1);

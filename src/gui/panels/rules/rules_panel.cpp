@@ -6,6 +6,7 @@
 #include "gui/panels/rules/claim_delegate.h"
 #include "gui/panels/rules/claim_model.h"
 #include "gui/panels/rules/safety_panel.h"
+#include "gui/widgets/cramped.h"
 #include "gui/widgets/set_up.h"
 
 #include <QLabel>
@@ -72,11 +73,11 @@ void RulesPanel::fitTo(const Snapshot &run)
                         : tr("Safety"));
 }
 
-/// Below the stage, there is room for the rules or for the properties.
+/// On a phone, there is room for the rules or for the properties.
 void RulesPanel::shareRoom()
 {
-    const bool showsRules = m_hasRules && !(m_showsSafety && isBelowStage());
-    m_hint->setVisible(showsRules && !isBelowStage());
+    const bool showsRules = m_hasRules && !(m_showsSafety && isCramped(*this));
+    m_hint->setVisible(showsRules && !isCramped(*this));
     m_list->setVisible(showsRules);
     static_cast<QBoxLayout *>(layout())->setStretchFactor(m_safety,
                                                           m_showsSafety || !m_hasRules ? 1 : 0);

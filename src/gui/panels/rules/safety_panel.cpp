@@ -7,6 +7,7 @@
 #include "gui/panels/rules/claim_delegate.h"
 #include "gui/panels/rules/claim_model.h"
 #include "gui/panels/rules/diagnosis_view.h"
+#include "gui/widgets/cramped.h"
 #include "gui/widgets/reader_name.h"
 #include "gui/widgets/set_up.h"
 #include "model/check/broken_rules.h"
@@ -102,7 +103,7 @@ void SafetyPanel::showParts()
 {
     const bool isOpen = m_fold->isChecked() || m_fold->isHidden();
     m_diagnosis->setVisible(m_hasDiagnosis);
-    m_summary->setVisible(!m_hasDiagnosis && (!isBelowStage() || m_fold->isHidden()));
+    m_summary->setVisible(!m_hasDiagnosis && (!isCramped(*this) || m_fold->isHidden()));
     m_list->setVisible(!m_hasDiagnosis && isOpen);
 }
 
