@@ -16883,8 +16883,8 @@ Double-click: continue this branch</source>
         <translation>每次持久化的延迟，单位为毫秒</translation>
     </message>
     <message>
-        <source>The server stalls: it &amp;handles nothing while it saves</source>
-        <translation>服务器卡住：持久化期间不处理任何事件(&amp;H)</translation>
+        <source>The server &amp;handles nothing while it saves</source>
+        <translation>服务器在持久化期间不处理任何事件(&amp;H)</translation>
     </message>
 </context>
 <context>
