@@ -58,6 +58,9 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
         return phrase("Luck", "In your run, messages of the election of term %1 were lost.")
             .arg(term);
     case VotesLate:
+        if (!defeat.slowSavers.empty())
+            return phrase("Luck", "In your run, slow saves held up the election of term %1.")
+                .arg(term);
         if (defeat.wasHeldUp)
             break;
         if (defeat.areMessagesHeld)

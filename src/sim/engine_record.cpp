@@ -234,8 +234,7 @@ void Engine::dispatch(NodeId from, Sending &sending, const Status *status)
     flight.sequence = sending.sequence;
     flight.sent = m_run.now;
     flight.doomed = sending.to.isServer() && !m_run.servers[sending.to.value].up;
-    // The story needs only the sending of those messages that involve a client.
-    if (m_sinks.empty() && !(m_chronicler && (from.isClient() || sending.to.isClient())))
+    if (m_sinks.empty() && !(m_chronicler && Chronicler::needsSendingOf(*flight.message)))
         ++m_run.seq;
     else
         tell(from, status, what::Send{flight.id, flight.message});

@@ -187,7 +187,7 @@ private Q_SLOTS:
                  u"Where did the committed entry 2 go?\n"
                  u"x=1 is committed. S1 has counted S1 and S2: 2 of 3.\n"
                  u"S1, the leader, loses power. S1 loses entry 2 with the disk's cache.\n"
-                 u"Saved state is damaged on S2. S2 loses entries 1 to 2.");
+                 u"Saved state is damaged on S2. S2 loses term 1, its vote and entries 1 to 2.");
         QVERIFY(whyOf(run, EntryHit{NodeId{}, Index{1}})
                     .startsWith(u"Why is entry 1 of S1 committed?"));
         QVERIFY(whyOf(run, kS1).contains(

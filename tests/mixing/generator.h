@@ -15,7 +15,7 @@ namespace flotilla::mixing {
 enum class Focus {
     None,
     Disks,  ///< slow and failing disks; with Focus::None a seed has no such move
-    Stalls, ///< pauses, blocking saves, held messages and delays that outlast the timeouts
+    Stalls, ///< pauses, slow saves, held messages and delays that outlast the timeouts
     Lags,   ///< lost answers, snapshots in many chunks, and transfers to servers that lag
     Hazards ///< disabled rules, disks that lose state, and external clients that ask again
 };
@@ -111,6 +111,7 @@ private:
     void blockBySave();
     void holdMessages();
     void slowDown();
+    void electSlowly();
 
     // generator_lags.cpp
     [[nodiscard]] static std::vector<Move> lagMoves();

@@ -423,18 +423,24 @@ const Claims<const Step &> &storyClaims()
          }},
         {"Saved state is damaged on (\\S+)\\.",
          [](const Found &m, At s) { return s.server(m.captured(1)).isDamaged(); }},
-        {"(?:A rule is off: )?(\\S+) loses entr(?:y|ies) (\\d+)[^.]*\\.",
+        {"(?:A rule is off: )?(\\S+) loses (?=term|its vote|entr)(?:(?:its vote of )?term (\\d+))?"
+         "((?:, | and )?its vote)?(?:(?: and )?entr(?:y|ies) (\\d+))?[^.]*\\.",
          [](const Found &m, At s) {
-             const Index first{m.captured(2).toUInt()};
-             return s.was(m.captured(1)).log.lastIndex() >= first
-                    && s.server(m.captured(1)).log.lastIndex() < first;
-         }},
-        {"(?:A rule is off: )?(\\S+) loses (?:its vote of )?term (\\d+)[^.]*\\.",
-         [](const Found &m, At s) {
+             const Status &was = s.was(m.captured(1)).status;
              const Status &is = s.server(m.captured(1)).status;
-             const Term term{m.captured(2).toUInt()};
-             return s.was(m.captured(1)).status.currentTerm == term
-                    && (is.currentTerm < term || !is.votedFor);
+             const bool forgets = is.currentTerm < was.currentTerm || !is.votedFor;
+             const Index first{m.captured(4).toUInt()};
+             return (!m.hasCaptured(2)
+                     || (forgets && was.currentTerm.value == m.captured(2).toUInt()))
+                    && (!m.hasCaptured(3) || (forgets && was.votedFor))
+                    && (!m.hasCaptured(4)
+                        || (s.was(m.captured(1)).log.lastIndex() >= first
+                            && s.server(m.captured(1)).log.lastIndex() < first));
+         }},
+        {"Its (?:vote for (\\S+) was|requests for votes were) never sent\\.",
+         [](const Found &m, At s) { // The referee of the story checks the messages.
+             return s.before.server(s.doer->id)->status.votedFor
+                    == (m.hasCaptured(1) ? s.server(m.captured(1)).id : s.doer->id);
          }},
         {"(\\S+) restarts\\.",
          [](const Found &m, At s) {

@@ -1,4 +1,4 @@
-"""Judges the sentences that blame someone: who did not answer, who was down, and which messages were lost."""
+"""Judges the sentences that blame someone: who did not answer, who was down or slow, and which messages were lost."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 
+from ballots import Ballots
 from traced_cluster import Cluster, Json
 
 ANSWERS = "AppendEntriesReply", "InstallSnapshotReply"
@@ -20,8 +21,9 @@ def micros_in(text: str) -> float:
 class Blame:
     """Reads a trace line by line. While a line is read, the cluster has the state before it."""
 
-    def __init__(self, cluster: Cluster, story: list[Json]) -> None:
+    def __init__(self, cluster: Cluster, ballots: Ballots, story: list[Json]) -> None:
         self.cluster = cluster
+        self.ballots = ballots
         self.faults: list[str] = []
         self.judged = 0
         self.now = 0
@@ -41,6 +43,8 @@ class Blame:
         self.votes: dict[tuple[str, int], set[str]] = defaultdict(set)  # received, by candidate and term
         self.dropped: dict[int, list[tuple[Json, str]]] = defaultdict(list)  # requests and votes with the reason
         self.late_terms: set[int] = set()
+        self.slow_savers: dict[int, set[str]] = defaultdict(set)  # by the term whose votes they have held up
+        self.candidacies: dict[str, int] = {}  # when each server last started an election
         self.disturbed_at = 0  # the last action other than a crash
 
     def add_step(self, step: Json) -> None:
@@ -81,6 +85,7 @@ class Blame:
             self.judge_step_down(node)
         elif event in ("timeout", "preTimeout"):
             self.judge_candidacy(node)
+            self.candidacies[node] = self.now
         elif event == "note" or (event == "recv" and "st" in line):
             self.judge_giving_up(node, event == "recv")
         elif event == "send" and line["msg"]["type"] == "ClientRequest":
@@ -202,12 +207,27 @@ class Blame:
         }
         self.judge(leader, ("giveUp",), {**checks, **self.hold_up_checks(leader)})
 
+    def slow_savers_of(self, candidate: str, term: int) -> set[str]:
+        """Returns the servers whose saves, with the candidate's, have taken at least half of an election that ends now."""
+        since = self.candidacies.get(candidate, 0)
+        own = self.ballots.longest_wait(candidate, term, self.now)
+        slow = {candidate} if own is not None and 2 * own >= self.now - since else set()
+        for voter in set(self.cluster.states) - self.votes[candidate, term] - {candidate}:
+            wait = self.ballots.longest_wait(voter, term, self.now)
+            if self.cluster.blocked_for.get(voter):
+                wait = max(wait or 0, self.time_held_up(voter, since))
+            if wait is not None and 2 * (wait + (own or 0)) >= self.now - since:
+                slow.add(voter)
+        return slow
+
     def judge_candidacy(self, server: str) -> None:
         cluster, term, leader = self.cluster, self.cluster.term(server), self.leaders.get(server, "")
         if cluster.states[server]["state"] == "Candidate":
             waiting = {one["from"] for one in self.waiting_for(server, "RequestVoteReply") if one["voteGranted"]}
-            if not waiting or not cluster.is_majority(server, waiting | self.votes[server, term] | {server}):
+            has_asked = not self.ballots.is_unsent(server, server, term)
+            if has_asked and not (waiting and cluster.is_majority(server, waiting | self.votes[server, term] | {server})):
                 self.late_terms.add(term)
+            self.slow_savers[term] |= self.slow_savers_of(server, term)
 
         def names_in(text: str) -> list[str]:
             return [] if text.endswith("servers") else re.split(", | and ", text)
@@ -233,6 +253,8 @@ class Blame:
 
         checks: dict[str, Check] = {
             r"In term (\d+), too few votes came in time": lambda found: int(found[1]) in self.late_terms,
+            r"In term (\d+), (.+) did not save in time": lambda found: bool(slow := self.slow_savers[int(found[1])])
+            and set(names_in(found[2])) <= slow,
             r"In term (\d+), requests or votes were lost": lambda found: bool(self.dropped[int(found[1])]),
             r"In term (\d+), the votes? of (.+) for .+ w\w+ lost": lambda found: lost(found, "from", "RequestVoteReply"),
             r"In term (\d+), (.+) w\w+ down": was_down_throughout,

@@ -192,6 +192,9 @@ class Stories(unittest.TestCase):
         self.assertIn("uncertain", plant("majority-despite-delays", "outlook", state="uncertain"))
         self.assertIn("false uncommittedFrom", plant("snapshot-replaces-entries", "install", uncommittedFrom=1))
         self.assertIn("false saving", plant("snapshot-being-saved", "install", saving=False))
+        self.assertIn("false saving", plant("vote-never-sent", "vote", saving=False))
+        self.assertIn("false unsent", plant("vote-never-sent", "forget", unsent=False))
+        self.assertIn("false reason", plant("unsent-votes-do-not-count", "notElected", reason="outvoted"))
         self.assertIn("false behind", plant("snapshot-in-chunks", "giveUp", behind=False))
 
     def test_a_text_that_looks_like_a_call_is_told_as_text(self) -> None:

@@ -55,7 +55,7 @@ def judge(trace: list[Json], story: list[Json], starts_cut: bool = False, timeou
         witness = Witness(trace[0], starts_cut)
         witness.cluster.timeouts.update(zip(witness.cluster.states, timeouts, strict=False))
         truths, allowed = witness.truths, witness.allowed
-        blame = Blame(witness.cluster, story)
+        blame = Blame(witness.cluster, witness.ballots, story)
         verdict.faults = blame.faults
         for line in trace[1:]:
             end = line["t"]

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from ballots import Ballots
 from traced_cluster import Ambiguous, Cluster, Entry, Json
 
 VOTERS = "voters", "newVoters"
@@ -59,6 +60,8 @@ class Witness:
     def __init__(self, header: Json, starts_cut: bool) -> None:
         self.cluster = Cluster(header)
         self.cluster.set_links(self.cluster.states, self.cluster.states, not starts_cut)
+        self.ballots = Ballots(header)
+        self.unsent_before_action: set[str] = set()  # the servers whose vote waited when the last one began
         self.truths: list[Truth] = []
         self.allowed: list[Truth] = []
         self.line = header
@@ -118,6 +121,7 @@ class Witness:
             self.follow_leader()
         self.last, self.line = self.line, line
         node = line.get("node", "")
+        self.ballots.take(line)
         self.is_safe &= not (
             any(self.cluster.rules_off.values())
             or line.get("disk", {}).get("flush")
@@ -176,6 +180,9 @@ class Witness:
         text, cluster = self.line["text"], self.cluster
         before = set(cluster.cut)
         self.before_action = dict(cluster.states)
+        self.unsent_before_action = {
+            one for one, state in cluster.states.items() if self.ballots.is_unsent(one, state["votedFor"], cluster.term(one))
+        }
         cluster.follow_action(text)
         self.settled_at = self.line["t"] if text.startswith("settle") else -1
         self.may_have_changed = True
@@ -225,9 +232,12 @@ class Witness:
         state, was = self.line["st"], self.before_action.get(node, self.cluster.states.get(node, {}))
         self.may_have_changed = True
         self.heard.pop(node, None)
+        ballots = self.ballots.decided[node]
         if self.line["ev"] not in ("pause", "resume"):
             self.incoming.pop(node, None)
             self.unsaved.pop(node, None)
+            self.ballots.fail(node, state)
+            (self.ballots.restarted.add if changes == ("restart",) else self.ballots.restarted.discard)(node)
         for term, candidates in self.given.items():
             if term > state["currentTerm"] or (term == state["currentTerm"] and not state["votedFor"]):
                 for voters in candidates.values():
@@ -241,6 +251,12 @@ class Witness:
             lastIndex=state["lastLogIndex"],
             lostTo=lambda fact: fact["lostTo"] in (0, was["lastLogIndex"]),
             lostTerm=lambda fact: fact["lostTerm"] in (0, was["currentTerm"]),
+        )
+        is_unsent = node in self.unsent_before_action
+        may_omit = len({one.candidate for one in ballots if one.term == was["currentTerm"]}) > 1  # without oneVote
+        self.truths[-1].keys.update(
+            lostVote=lambda fact: fact.get("lostVote", "") == (was["votedFor"] if fact["lostTerm"] else ""),
+            unsent=lambda fact: is_unsent if fact.get("unsent") else may_omit or not (is_unsent and fact["lostTerm"]),
         )
         entry = self.cluster.entry(state)
         while entry and not entry.is_command:
@@ -312,6 +328,8 @@ class Witness:
     def on_send(self, node: str) -> None:
         message = self.line["msg"]
         self.messages[message["id"]] = message
+        if candidate := self.ballots.send(message, self.line["t"]):
+            self.note("voteSent", node, True, candidate=candidate, term=message["term"])
         if message["type"] == "ClientRequest":
             self.note_request(node, message)
         elif message.get("outcome") == "redirect":
@@ -402,13 +420,26 @@ class Witness:
             lastLogIndex=was["lastLogIndex"],
             lastLogTerm=was["lastLogTerm"],
             currentTerm=was["currentTerm"],
+            saving=False,
+            keptVote=answer == "alreadyVoted" and not request["preVote"] and node in self.ballots.restarted,
         )
         if not request["preVote"] and answer == "granted":
-            self.given[term][candidate].add(node)
+            self.note_ballot(node, candidate, term, was)
         elif not request["preVote"]:
             self.refused[candidate, term].setdefault(node, "")
             self.refused[candidate, term][node] += answer
             self.refused_lately[candidate].add(node)
+
+    def note_ballot(self, voter: str, candidate: str, term: int, was: Json) -> None:
+        """Completes the last truth, which is a vote or a candidacy. The lines that follow show whether it waits."""
+        self.given[term][candidate].add(voter)
+        if (was["currentTerm"], was["votedFor"]) != (term, candidate):
+            self.ballots.restarted.discard(voter)
+        if self.settled_at == self.line["t"]:  # `settle` completes each save at once
+            self.ballots.sent.add((voter, candidate, term))
+        elif voter != candidate or set().union(*self.cluster.last_entry(was).config) - {voter}:
+            ballot = self.ballots.decide(voter, candidate, term, self.line["t"])
+            self.truths[-1].keys["saving"] = lambda fact: fact.get("saving", False) == ballot.has_waited
 
     def on_timeout(self, node: str) -> None:
         was, is_pre_vote = self.cluster.states[node], self.line["ev"] == "preTimeout"
@@ -432,10 +463,11 @@ class Witness:
             silence=lambda fact, most=self.line["t"] - heard_at: fact["silence"] <= most,
             leader=lambda fact: is_transfer or "leader" not in fact or (fact["leader"] == leader and is_running),
             afterSplit=lambda fact: was_split or not fact.get("afterSplit"),
+            saving=False,
             **self.quorum(node),
         )
         if not is_pre_vote:
-            self.given[term][node].add(node)
+            self.note_ballot(node, node, term, was)
             self.received[node], self.refused_lately[node] = {node}, set()
 
     on_pretimeout = on_timeout
@@ -465,6 +497,8 @@ class Witness:
 
         def is_cause(fold: Json) -> bool:
             cause, failed = fold["cause"], fold.get("term", 0)
+            if cause == "saves":  # blame.py judges whose saves they are
+                return ("late", failed) in self.mishaps
             if failed in split:
                 return bool(cause == "split")
             losers = fold.get("candidates", [])
@@ -515,7 +549,7 @@ class Witness:
         rivals, refused = set(given) - {node}, self.refused[node, term]
         possible = cluster.contacts(node) | counted
         ahead = {voter for voter, why in refused.items() if "logBehind" in why}
-        chosen = {one for one, voters in given.items() if cluster.is_majority(node, voters)}
+        chosen = {one for one, voters in given.items() if cluster.is_majority(node, self.ballots.cast(voters, one, term))}
         winners = (self.winners[term] - {node}) | (set() if node in chosen else chosen)
         is_contested = any("alreadyVoted" in why for why in refused.values())
         is_reachable = cluster.is_majority(node, possible)

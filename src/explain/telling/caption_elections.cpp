@@ -30,7 +30,28 @@ std::string reasonForNoAnswer(const fact::HoldUp &holdUp, std::string blame,
     return blame;
 }
 
+/// Returns the servers whose facts of type `Body` in `step` wait for a save. A caption that has
+/// another `detail` says so only the first time; later the result is empty.
+template <typename Body>
+NodeSet serversToldAsSaving(const StoryStep &step, const std::string &detail)
+{
+    NodeSet saving;
+    bool isFirst = false;
+    for (const StoryFact &one : step.facts)
+        if (const auto *body = one.as<Body>(); body && body->isSaving && one.isCaptioned()) {
+            saving.insert(one.who);
+            isFirst = isFirst || one.captionDepth == StoryFact::CaptionDepth::WithGeneralRule;
+        }
+    return isFirst || detail.empty() ? saving : NodeSet();
+}
+
 } // namespace
+
+std::string CaptionWriter::slowSavesWords(Term term, NodeSet slowSavers) const
+{
+    return phrase("News", "In term %1, %2 did not save in time.")
+        .arg(numeral(term), names(slowSavers));
+}
 
 /// Returns a sentence on why the candidate's previous election failed. Returns "" if there is no
 /// reason to give, or if the step has several candidates.
@@ -63,6 +84,8 @@ std::string CaptionWriter::electionDefeatWords() const
                 .arg(numeral(defeat->term), names(defeat->downVoters));
         return words(phrase("News", "In term %1, requests or votes were lost."));
     case Reason::VotesLate:
+        if (!defeat->slowSavers.empty())
+            return slowSavesWords(defeat->term, defeat->slowSavers);
         if (defeat->wasHeldUp)
             break;
         return words(defeat->areMessagesHeld
@@ -124,6 +147,19 @@ std::string CaptionWriter::reasonOf(const fact::StartedElection &candidacy) cons
                             phrase("News", "Their timers have expired."));
 }
 
+/// Returns `detail`, followed by a sentence on the candidates whose requests wait for a save, if
+/// serversToldAsSaving() has any.
+std::string CaptionWriter::withSavingCandidates(const std::string &detail) const
+{
+    const NodeSet saving = serversToldAsSaving<fact::StartedElection>(m_step, detail);
+    if (saving.empty())
+        return detail;
+    const Phrase words = saving.size() == 1
+                             ? phrase("News", "%1 must save before it asks for votes.")
+                             : phrase("News", "%1 must save before they ask for votes.");
+    return followedBy(detail, words.arg(names(saving)));
+}
+
 News CaptionWriter::captionFor(const fact::StartedElection &candidacy) const
 {
     const Phrase title =
@@ -137,7 +173,7 @@ News CaptionWriter::captionFor(const fact::StartedElection &candidacy) const
                                                       phrase("News", "Their timeouts are forced."))
                                    : std::string();
     return {title.arg(actorNames(), numeral(candidacy.term)),
-            followedBy(forced, reasonOf(candidacy))};
+            withSavingCandidates(followedBy(forced, reasonOf(candidacy)))};
 }
 
 std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
@@ -152,6 +188,12 @@ std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
     case Answer::AlreadyVoted:
         if (!vote.votedFor.isServer())
             break;
+        if (vote.hasKeptVote)
+            return (vote.votedFor == refusal.who
+                        ? phrase("News", "%1 refuses: it saved its own vote before its restart.")
+                        : phrase("News",
+                                 "%1 refuses: it saved its vote for %2 before its restart."))
+                .arg(who, name(vote.votedFor));
         return (vote.votedFor == refusal.who
                     ? phrase("News", "%1 refuses: it has voted for itself.")
                     : phrase("News", "%1 refuses: it has voted for %2."))
@@ -212,6 +254,18 @@ std::string CaptionWriter::lostVoteWords() const
         .arg(names(voters));
 }
 
+/// Works like withSavingCandidates(), for the voters whose votes wait for a save.
+std::string CaptionWriter::withSavingVoters(const std::string &detail) const
+{
+    const NodeSet saving = serversToldAsSaving<fact::Voted>(m_step, detail);
+    if (saving.empty())
+        return detail;
+    const Phrase words = saving.size() == 1
+                             ? phrase("News", "%1 must save its vote before sending it.")
+                             : phrase("News", "%1 must save their votes before sending them.");
+    return followedBy(detail, words.arg(names(saving)));
+}
+
 /// Returns the caption's detail for a step in which `candidate` is the only server that gets votes.
 std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
 {
@@ -237,7 +291,10 @@ std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
         if (vote.lastLogIndex == vote.candidateLogIndex)
             return phrase("News", "The log of %1 ends in a later term.").arg(name(candidate));
     }
-    return onlyIfStatingGeneralRule(std::get<fact::Voted>(m_titleFacts.front()->body).isPreVote
+    const auto &first = std::get<fact::Voted>(m_titleFacts.front()->body);
+    if (first.isSaving)
+        return {}; // The rule for such a vote is that it must be saved; see withSavingVoters().
+    return onlyIfStatingGeneralRule(first.isPreVote
                                         ? phrase("News", "That changes no term and no vote.")
                                         : phrase("News", "A server has one vote per term."));
 }
@@ -258,7 +315,8 @@ News CaptionWriter::captionFor(const fact::Voted &last) const
                 onlyIfStatingGeneralRule(phrase("News", "That changes no term and no vote."))};
     if (rivals.size() > 1)
         return {phrase("News", "%1 compete for the votes of term %2.")
-                    .arg(names(rivals), numeral(last.term))};
+                    .arg(names(rivals), numeral(last.term)),
+                withSavingVoters({})};
     if (chosen.empty()) {
         const Phrase title = last.isPreVote ? phrase("News", "%2 would get no vote from %1.")
                                             : phrase("News", "%2 gets no vote from %1.");
@@ -279,7 +337,7 @@ News CaptionWriter::captionFor(const fact::Voted &last) const
             : name(candidate);
     const Phrase title =
         voters.size() == 1 ? phrase("News", "%1 votes for %2.") : phrase("News", "%1 vote for %2.");
-    return {title.arg(subject, whom), std::move(reason)};
+    return {title.arg(subject, whom), withSavingVoters(reason)};
 }
 
 std::string CaptionWriter::reasonOf(const fact::Elected &elected) const
@@ -415,7 +473,7 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
             return caption(phrase("News", "%1 steps down for a higher term, but gives %2 no vote."),
                            name(vote->candidate), voteRefusalWords(one));
         return caption(phrase("News", "%1 steps down and votes for %2."), name(vote->candidate),
-                       followedBy(steppingDown.detail, lostVoteWords()));
+                       withSavingVoters(followedBy(steppingDown.detail, lostVoteWords())));
     }
     return steppingDown;
 }

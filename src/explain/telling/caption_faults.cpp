@@ -1,3 +1,4 @@
+#include "explain/disk_facts.h"
 #include "explain/message_words.h"
 #include "explain/telling/caption_writer.h"
 
@@ -7,17 +8,22 @@ namespace flotilla {
 
 namespace {
 
-/// Names the most important state that a server has lost: its entries, or else its vote or term.
+/// Lists what a server has lost, such as "term 2, its vote and entry 7".
 std::string lostStateNoun(const fact::LostState &lostState)
 {
+    const bool keepsLog = lostState.lostUpToIndex == Index{};
+    if (keepsLog && lostState.lostTerm == lostState.term)
+        return phrase("News", "its vote of term %1").arg(numeral(lostState.lostTerm));
+    DiskContent after{lostState.term, {}, {}, {}};
+    DiskContent before{
+        std::max(lostState.term, lostState.lostTerm), {}, lostState.lostUpToIndex, {}};
+    if (lostState.lostVote.isServer())
+        before.votedFor = lostState.lostVote;
     // Name the lost range of entries. If the log has not become shorter, name only its former last
     // entry. That happens when the saved log has other entries in place of the lost ones.
-    if (lostState.lostUpToIndex != Index{})
-        return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostUpToIndex),
-                                lostState.lostUpToIndex);
-    return (lostState.lostTerm == lostState.term ? phrase("News", "its vote of term %1")
-                                                 : phrase("News", "term %1"))
-        .arg(numeral(lostState.lostTerm));
+    if (!keepsLog)
+        after.lastIndex = std::min(lostState.lastIndex, lostState.lostUpToIndex.previous());
+    return newContentWords(after, before);
 }
 
 /// Returns the server that a new partition isolates. The partition must have two sides: that
@@ -69,6 +75,28 @@ std::string CaptionWriter::lostStateWords() const
         break;
     }
     return words(phrase("News", "%1 loses %2."));
+}
+
+/// Returns a sentence on the lost votes of this step that had never left their servers, or "".
+std::string CaptionWriter::unsentVotesWords() const
+{
+    NodeSet voters;
+    NodeId candidate;
+    for (const StoryFact &one : m_step.facts)
+        if (const auto *lostState = one.as<fact::LostState>();
+            lostState && lostState->isVoteUnsent) {
+            voters.insert(one.who);
+            candidate = lostState->lostVote;
+        }
+    if (voters.empty())
+        return {};
+    if (!hasOneActor())
+        return (voters.size() == 1 ? phrase("News", "The vote of %1 was never sent.")
+                                   : phrase("News", "The votes of %1 were never sent."))
+            .arg(names(voters));
+    return voters.contains(candidate)
+               ? std::string(phrase("News", "Its requests for votes were never sent."))
+               : phrase("News", "Its vote for %1 was never sent.").arg(name(candidate));
 }
 
 std::string CaptionWriter::noMajorityWords(const fact::MajorityOutlook &outlook) const
@@ -166,7 +194,7 @@ std::string CaptionWriter::reasonOf(const fact::Health &health) const
 {
     using Change = fact::Health::Change;
     if (std::string loss = lostStateWords(); !loss.empty())
-        return loss;
+        return followedBy(loss, unsentVotesWords());
     if (health.change == Change::RestartRefused)
         return phrase("News", "With a damaged file, it could break a promise.");
     if (std::string outlook = majorityOutlookWords();
@@ -319,6 +347,8 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
             .arg(term, names(failedRetries.candidates), names(failedRetries.droppedVoters));
     case Cause::MessagesHeld:
         return phrase("News", "Requests and votes wait to be delivered.");
+    case Cause::SlowSaves:
+        return slowSavesWords(failedRetries.term, failedRetries.slowSavers);
     case Cause::TooFewRunning:
         if (m_titleFacts.back()->who.isClient())
             return phrase("News", "Too many servers are down. Restart them.");

@@ -98,6 +98,9 @@ private:
     }
     [[nodiscard]] std::string unreachableWords(const fact::StartedElection &last) const;
     [[nodiscard]] std::string lostVoteWords() const;
+    [[nodiscard]] std::string withSavingCandidates(const std::string &detail) const;
+    [[nodiscard]] std::string withSavingVoters(const std::string &detail) const;
+    [[nodiscard]] std::string slowSavesWords(Term term, NodeSet slowSavers) const;
     [[nodiscard]] std::string electionDefeatWords() const;
     [[nodiscard]] std::string voteRefusalWords(const StoryFact &refusal) const;
     [[nodiscard]] std::string grantedVoteWords(NodeId candidate) const;
@@ -152,6 +155,7 @@ private:
     [[nodiscard]] std::string crashEffectWords(const fact::Health &health) const;
     [[nodiscard]] std::string noLeaderWords(const fact::FailedRetries &failedRetries) const;
     [[nodiscard]] std::string lostStateWords() const;
+    [[nodiscard]] std::string unsentVotesWords() const;
     [[nodiscard]] std::string majorityOutlookWords() const;
     /// Returns a sentence on why no majority can work. `outlook.lacksMajority()` must be true.
     [[nodiscard]] std::string noMajorityWords(const fact::MajorityOutlook &outlook) const;

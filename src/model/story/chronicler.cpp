@@ -163,6 +163,13 @@ fact::Quorum Chronicler::quorumOf(const ServerView &server, const Status &status
                             optionsOf(server.id).broken);
 }
 
+bool Chronicler::needsSendingOf(const Message &message)
+{
+    return message.from.isClient() || message.to.isClient()
+           || std::holds_alternative<RequestVote>(message.body)
+           || std::holds_alternative<RequestVoteReply>(message.body);
+}
+
 void Chronicler::take(const Event &event)
 {
     m_now = event.at;
@@ -227,6 +234,8 @@ void Chronicler::handleServerEvent(const Event &event)
             addBreach(id, {.rule = Rule::SnapshotApplied, .index = last});
     } else if (const auto *givenUp = std::get_if<what::GiveUpChange>(&event.body)) {
         add(id, abortedWaitOf(id, givenUp->silent, memory().votersRequestedAt, false));
+    } else if (const auto *send = std::get_if<what::Send>(&event.body)) {
+        recordIfVoteSent(*send->message);
     } else if (std::holds_alternative<what::Ledger>(event.body)) {
         markAsInLedger(m_turnFacts);
     }

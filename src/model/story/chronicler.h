@@ -51,6 +51,8 @@ public:
     void keepOldLog(const Log &log) { m_logBeforeDeletion = log; }
     /// Sets the author of the actions that follow.
     void setAuthor(Author author) { m_nextActionAuthor = author; }
+    /// True if take() needs the what::Send of `message`. The owner may omit the other ones.
+    [[nodiscard]] static bool needsSendingOf(const Message &message);
     void take(const Event &event);
     /// Completes the facts of the events since the last call, and adds them to the story. `moment`
     /// is the moment of the timeline to which these events belong.
@@ -241,6 +243,17 @@ private:
     [[nodiscard]] bool reachesMajority(NodeId id) const;
     [[nodiscard]] bool hasMajorityPendingWork() const;
 
+    // chronicler_saves.cpp
+    /// True if the server `id` has a way of saving that can make messages wait.
+    [[nodiscard]] bool mayHoldMessages(NodeId id) const;
+    void recordIfVoteSent(const Message &message);
+    /// Returns for how long saves of `voter` have held up its vote for `candidate` in `term`.
+    /// Returns nullopt if they have not, or if a pause may have done so.
+    [[nodiscard]] std::optional<Duration> saveDelayOf(NodeId voter, NodeId candidate,
+                                                      Term term) const;
+    /// Returns fact::NotElected::slowSavers for the election that ends with `change`.
+    [[nodiscard]] NodeSet slowSaversOf(const ServerEventContext &change) const;
+
     // chronicler_hold_ups.cpp
     void trackBlockingSave(const ServerView &blocked);
     [[nodiscard]] std::optional<Instant> lastResumeOf(NodeId id) const;
@@ -259,6 +272,8 @@ private:
     [[nodiscard]] fact::HoldUp holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const;
     [[nodiscard]] fact::AbortedChangeOrTransfer abortedWaitOf(NodeId leader, NodeId awaited,
                                                               Instant since, bool isTransfer) const;
+    /// Returns the longest time that the network takes for a message from `from` and its reply.
+    [[nodiscard]] Duration longestRoundTrip(NodeId from, NodeId to) const;
     /// True if the cluster could still commit without the links and servers whose network or disk
     /// delays can exceed the minimum election timeout during a vote. False while messages are held.
     [[nodiscard]] bool isTimely() const;

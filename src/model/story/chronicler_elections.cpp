@@ -165,6 +165,9 @@ fact::StartedElection Chronicler::candidacyOf(const ServerEventContext &change) 
                                     .reachableServers = reachableFrom(id),
                                     .quorum = quorumOf(change.server, change.after),
                                     .receivers = receiversOf(id, m_scene.servers, m_scene.links)};
+    candidacy.isSaving =
+        !isPreVote && mayHoldMessages(id)
+        && !(configurationOf(change.server, m_scene.servers).allVoters() - only(id)).empty();
     const TermVotes &before = memory().votesOf(change.before.currentTerm);
     const auto wasSplit = [&](NodeId one) {
         return !splitVoteRivalsOf(one, before).empty() && !wouldLoseByLogAnyway(one, before);
@@ -268,7 +271,7 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
         rounds.noteDefeat(withMissingVotes(defeatOf(change), change));
     const auto hasLostMajority = [&](NodeId one) {
         const TermVotes::CandidateVotes &votes = before.of(one);
-        return candidacy.quorum.isMetBy(votes.granted)
+        return candidacy.quorum.isMetBy(votes.cast())
                && !candidacy.quorum.isMetBy(votes.granted - votes.dropped);
     };
     if (const NodeSet losers = allServers().where(hasLostMajority);
@@ -279,6 +282,10 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
         || lastNetworkDefeat.term.next() < change.before.currentTerm)
         return {m_scene.links.isManual() && candidacy.isPreVote ? Cause::MessagesHeld
                                                                 : Cause::NoWinner};
+    if (!lastNetworkDefeat.slowSavers.empty())
+        return {.cause = Cause::SlowSaves,
+                .term = lastNetworkDefeat.term,
+                .slowSavers = lastNetworkDefeat.slowSavers};
     if (lastNetworkDefeat.areMessagesHeld)
         return {Cause::MessagesHeld};
     // Report a split vote if no candidate could have won that term even with all remaining votes.
@@ -390,6 +397,8 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
     defeat.areMessagesHeld = defeat.reason == Reason::VotesLate && m_scene.links.isManual();
     defeat.wasHeldUp = defeat.reason == Reason::VotesLate && !defeat.areMessagesHeld
                        && mayHaveBeenHeldUp(id, memory().of(id).lastCandidacyAt);
+    if (defeat.reason == Reason::VotesLate)
+        defeat.slowSavers = slowSaversOf(change);
     const NodeSet notAhead = allServers().where(
         [&](NodeId voter) { return endOf(server(voter).log) <= endOf(change.server.log); });
     defeat.isLogBehind =
@@ -420,7 +429,7 @@ fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
     };
     const NodeSet winners = (allServers() - only(id)).where([&](NodeId other) {
         return termVotes.winners.contains(other)
-               || (quorum.isMetBy(termVotes.of(other).granted) && !quorum.isMetBy(own.granted));
+               || (quorum.isMetBy(termVotes.of(other).cast()) && !quorum.isMetBy(own.cast()));
     });
     const NodeSet possible = reachableFrom(id) | counted;
     if (!traits().showsMessages)
@@ -585,12 +594,16 @@ void Chronicler::recordVote(const ServerEventContext &change, const RequestVote 
                      .lastLogTerm = before.lastLogTerm,
                      .candidateLogIndex = request.lastLogIndex,
                      .candidateLogTerm = request.lastLogTerm};
+    vote.isSaving =
+        !request.preVote && *answer == fact::Voted::Answer::Granted && mayHoldMessages(id);
+    vote.hasKeptVote = !request.preVote && *answer == fact::Voted::Answer::AlreadyVoted
+                       && hasBuiltInServers() && memory().of(id).hasVoteFromDisk;
     const ServerView &candidate = server(message.from);
     const Term term = candidate.status.currentTerm;
     const bool isAwaited =
         candidate.up
         && (request.preVote || memory().votesOf(message.term).winners.empty()
-            || *answer == fact::Voted::Answer::Granted)
+            || *answer == fact::Voted::Answer::Granted || vote.hasKeptVote)
         && votedFor != candidate.id
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);

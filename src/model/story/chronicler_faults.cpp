@@ -57,7 +57,11 @@ std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> 
         return earlier;
     fact::LostState sum = *later;
     sum.lostUpToIndex = std::max(sum.lostUpToIndex, earlier->lostUpToIndex);
-    sum.lostTerm = std::max(sum.lostTerm, earlier->lostTerm);
+    if (earlier->lostTerm >= sum.lostTerm) {
+        sum.lostTerm = earlier->lostTerm;
+        sum.lostVote = earlier->lostVote;
+        sum.isVoteUnsent = earlier->isVoteUnsent;
+    }
     return sum;
 }
 
@@ -120,12 +124,16 @@ std::optional<fact::LostState> Chronicler::lostStateOf(const ServerEventContext 
     // saved, the log after the failure can be longer than before, or end in a later term.
     if (before.lastLogIndex != after.lastLogIndex || before.lastLogTerm != after.lastLogTerm)
         lostState.lostUpToIndex = before.lastLogIndex;
+    const NodeId id = change.server.id;
     if (after.currentTerm < before.currentTerm
-        || (after.currentTerm == before.currentTerm && before.votedFor && !after.votedFor))
+        || (after.currentTerm == before.currentTerm && before.votedFor && !after.votedFor)) {
         lostState.lostTerm = before.currentTerm;
+        lostState.lostVote = before.votedFor.value_or(NodeId{});
+        lostState.isVoteUnsent =
+            memory().of(id).heldVote.isUnsentFor(lostState.lostVote, before.currentTerm);
+    }
     if (lostState.lostUpToIndex == Index{} && lostState.lostTerm == Term{})
         return std::nullopt;
-    const NodeId id = change.server.id;
     const auto *outage = std::get_if<what::PowerFailure>(&change.body);
     const bool skipsVote = isRuleOff(id, Rule::PersistVote) || isRuleOff(id, Rule::PersistTerm);
     if (std::holds_alternative<what::Damage>(change.body) || memory().of(id).isDamaged)

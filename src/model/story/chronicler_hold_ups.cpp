@@ -85,6 +85,11 @@ fact::AbortedChangeOrTransfer Chronicler::abortedWaitOf(NodeId leader, NodeId aw
     return {awaited, isTransfer, holdUp};
 }
 
+Duration Chronicler::longestRoundTrip(NodeId from, NodeId to) const
+{
+    return m_scene.links.traits(from, to).delayMax + m_scene.links.traits(to, from).delayMax;
+}
+
 bool Chronicler::isTimely() const
 {
     const auto saveTimeOf = [this](NodeId id) {
@@ -98,9 +103,7 @@ bool Chronicler::isTimely() const
         candidate.paused = candidate.paused || saveTimeOf(id) * 2 > timeout;
         // At worst, a vote takes the candidate's save, a request, the voter's save and a reply.
         (allServers() - only(id)).forEach([&](NodeId voter) {
-            const Duration roundTrip =
-                links.traits(id, voter).delayMax + links.traits(voter, id).delayMax;
-            if (saveTimeOf(id) + roundTrip + saveTimeOf(voter) > timeout) {
+            if (saveTimeOf(id) + longestRoundTrip(id, voter) + saveTimeOf(voter) > timeout) {
                 links.setUp(id, voter, false);
                 links.setUp(voter, id, false);
             }

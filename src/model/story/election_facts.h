@@ -38,6 +38,8 @@ struct StartedElection {
     /// leads and has a working link to the candidate, but has been blocked by its save for at least
     /// half of that time. Otherwise NodeId{}.
     NodeId blockedLeader = {};
+    /// True if the candidate's requests wait until it has saved its own vote.
+    bool isSaving = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -51,6 +53,7 @@ struct StartedElection {
         Quorum::fields(it.quorum, visit);
         visit("_receivers", it.receivers);
         visit("_blockedLeader", it.blockedLeader);
+        visit("saving", it.isSaving);
     }
 };
 
@@ -96,6 +99,9 @@ struct NotElected {
     /// For Reason::VotesLate: true if the votes may have come in time, and waited while the
     /// candidate was paused or blocked by a save.
     bool wasHeldUp = false;
+    /// For Reason::VotesLate: the servers whose saves have made the votes late. These are voters,
+    /// or the candidate alone. Empty if the run does not show that saves are the cause.
+    NodeSet slowSavers = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -108,6 +114,7 @@ struct NotElected {
         visit("_held", it.areMessagesHeld);
         visit("_behind", it.isLogBehind);
         visit("_heldUp", it.wasHeldUp);
+        visit("_slowSavers", it.slowSavers);
     }
 };
 
@@ -125,6 +132,21 @@ struct VoteDropped {
         visit("term", it.term);
         visit("voter", it.voter);
         visit("_voterDown", it.isVoterDown);
+    }
+};
+
+/// A server sends a vote that has waited for its save. If the vote is a candidate's own, the
+/// candidate sends its requests.
+struct SentSavedVote {
+    static constexpr const char *kName = "voteSent";
+
+    NodeId candidate = {};
+    Term term = {};
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("candidate", it.candidate);
+        visit("term", it.term);
     }
 };
 
@@ -153,6 +175,9 @@ struct Voted {
     Term lastLogTerm = {};
     Index candidateLogIndex = {};
     Term candidateLogTerm = {};
+    bool isSaving = false; ///< True if the reply waits for the server's save.
+    /// For Answer::AlreadyVoted: true if the server has restarted since its earlier vote.
+    bool hasKeptVote = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -168,6 +193,8 @@ struct Voted {
         visit("lastLogTerm", it.lastLogTerm);
         visit("candidateLogIndex", it.candidateLogIndex);
         visit("candidateLogTerm", it.candidateLogTerm);
+        visit("saving", it.isSaving);
+        visit("keptVote", it.hasKeptVote);
     }
 };
 

@@ -117,7 +117,10 @@ std::uint64_t StoryFact::groupKey() const
                                it.conflictHintIndex.value);
                  },
                  [&](const Appended &it) { return of(who.value, at.micros, it.entry.type); },
-                 [&](const Voted &it) { return of(it.term.value, it.isPreVote); },
+                 [&](const Voted &it) {
+                     return it.hasKeptVote ? of(it.term.value, who.value, it.candidate.value)
+                                           : of(it.term.value, it.isPreVote);
+                 },
                  [&](const StartedElection &it) {
                      return of(it.term.value, it.isPreVote, it.cause,
                                it.quorum.isMetBy(it.reachableServers));

@@ -20,14 +20,14 @@ namespace flotilla {
 /// are supporting facts, which can add a reason or a detail to a preceding main fact. Of these,
 /// only a RuleBreach can also supply a title.
 using FactBody =
-    std::variant<fact::NotElected, fact::VoteDropped, fact::EntriesDropped, fact::FromFormerLeader,
-                 fact::LostState, fact::LeadersLastCommand, fact::MajorityOutlook, fact::Conceded,
-                 fact::RuleBreach, fact::GenericAction, fact::FailedRetries, fact::Compacted,
-                 fact::LearnedCommit, fact::KeptEntries, fact::SentCommand, fact::DuplicateCommand,
-                 fact::AcceptedRead, fact::Redirected, fact::RejectedStaleLeader, fact::Stored,
-                 fact::CaughtUp, fact::LoweredNextIndex, fact::Answered, fact::Appended,
-                 fact::StartedElection, fact::Voted, fact::StartedTransfer,
-                 fact::AbortedChangeOrTransfer, fact::FailedConsistencyCheck,
+    std::variant<fact::NotElected, fact::VoteDropped, fact::SentSavedVote, fact::EntriesDropped,
+                 fact::FromFormerLeader, fact::LostState, fact::LeadersLastCommand,
+                 fact::MajorityOutlook, fact::Conceded, fact::RuleBreach, fact::GenericAction,
+                 fact::FailedRetries, fact::Compacted, fact::LearnedCommit, fact::KeptEntries,
+                 fact::SentCommand, fact::DuplicateCommand, fact::AcceptedRead, fact::Redirected,
+                 fact::RejectedStaleLeader, fact::Stored, fact::CaughtUp, fact::LoweredNextIndex,
+                 fact::Answered, fact::Appended, fact::StartedElection, fact::Voted,
+                 fact::StartedTransfer, fact::AbortedChangeOrTransfer, fact::FailedConsistencyCheck,
                  fact::ReceivingSnapshot, fact::SavedSnapshot, fact::InstalledSnapshot,
                  fact::DeletedEntries, fact::Yielded, fact::Recommitted, fact::Committed,
                  fact::Elected, fact::NetworkChange, fact::Health, fact::Violated>;

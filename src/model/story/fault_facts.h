@@ -126,6 +126,10 @@ struct LostState {
     Index lostUpToIndex = {}; ///< The last log index before the failure; 0 if the log is unchanged.
     /// The term before the failure; 0 if the server has kept both its term and its vote.
     Term lostTerm = {};
+    /// The server's vote in `lostTerm`; NodeId{} if it had not voted.
+    NodeId lostVote = {};
+    /// True if `lostVote` still waited for its save, so that no other server knows of it.
+    bool isVoteUnsent = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -135,6 +139,8 @@ struct LostState {
         visit("votedFor", it.votedFor);
         visit("lostTo", it.lostUpToIndex);
         visit("lostTerm", it.lostTerm);
+        visit("lostVote", it.lostVote);
+        visit("unsent", it.isVoteUnsent);
     }
 };
 
@@ -229,6 +235,7 @@ struct FailedRetries {
         VotesLate,
         VotesDropped,
         MessagesHeld,
+        SlowSaves,
         NoWinner,
         TooFewRunning,
         NoMajority,
@@ -238,8 +245,9 @@ struct FailedRetries {
     };
     friend constexpr auto namesOf(Cause)
     {
-        return std::array{"alone",    "led",    "split",      "late",     "lost",     "held",
-                          "noWinner", "tooFew", "noMajority", "outdated", "noLeader", "noAnswer"};
+        return std::array{"alone",    "led",      "split",    "late",   "lost",
+                          "held",     "saves",    "noWinner", "tooFew", "noMajority",
+                          "outdated", "noLeader", "noAnswer"};
     }
 
     Cause cause = {};
@@ -255,7 +263,8 @@ struct FailedRetries {
     /// empty.
     NodeSet candidates = {};
     NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
-    /// For Cause::SplitVote, VotesLate and VotesDropped: the term of the failed election.
+    /// For Cause::SplitVote, VotesLate, VotesDropped and SlowSaves: the term of the failed
+    /// election.
     Term term = {};
     /// The number of retries in the summary step so far. This count stops when another step begins;
     /// RetryCounter keeps counting after that.
@@ -277,6 +286,8 @@ struct FailedRetries {
     bool reachesElectableServer = false;
     /// True if `command` is committed already, so that the client only lacks the answer.
     bool isCommitted = false;
+    /// For Cause::SlowSaves: the servers whose saves have made the votes late.
+    NodeSet slowSavers = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -293,6 +304,7 @@ struct FailedRetries {
         visit("_preventsElection", it.heartbeatsPreventElection);
         visit("_equalTimeouts", it.hasEqualTimeouts);
         visit("_contactElectable", it.reachesElectableServer);
+        visit("_slowSavers", it.slowSavers);
         visit("committed", it.isCommitted);
     }
 };

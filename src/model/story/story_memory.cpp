@@ -15,6 +15,8 @@ enum RuleTopic : std::size_t {
     NoopCommit = std::variant_size_v<FactBody>,
     CommitWithVotersDown,
     PreVoting,
+    CandidateSaves,
+    VoterSaves,
     RefusedHeartbeat,
     OlderEntryWaits,
     OlderEntryCommitted,
@@ -29,6 +31,10 @@ std::size_t ruleTopicOf(const StoryFact &one)
         return CommitWithVotersDown;
     if (const auto *vote = one.as<fact::Voted>(); vote && vote->isPreVote)
         return PreVoting;
+    if (const auto *vote = one.as<fact::Voted>(); vote && vote->isSaving)
+        return VoterSaves;
+    if (const auto *candidacy = one.as<fact::StartedElection>(); candidacy && candidacy->isSaving)
+        return CandidateSaves;
     if (const auto *refused = one.as<fact::FailedConsistencyCheck>();
         refused && refused->isHeartbeat)
         return RefusedHeartbeat;
@@ -52,6 +58,7 @@ void forgetVotes(std::vector<TermVotes> &votesByTerm, NodeId voter,
             if (candidate.granted.contains(voter))
                 candidate.votersThatLostVote.insert(voter);
             candidate.granted.erase(voter);
+            candidate.unsent.erase(voter);
         }
     }
 }
@@ -94,8 +101,10 @@ void ElectionRounds::noteDefeat(const fact::NotElected &defeat)
 bool ElectionRounds::isNewCause(fact::FailedRetries::Cause cause) const
 {
     using Cause = fact::FailedRetries::Cause;
+    if (cause == Cause::VotesLate && !isNewCause(Cause::SlowSaves))
+        return false; // The story has already said what makes the votes late.
     return (cause == Cause::VotesLate || cause == Cause::VotesDropped
-            || cause == Cause::MessagesHeld)
+            || cause == Cause::MessagesHeld || cause == Cause::SlowSaves)
            && !captionedCauses.test(static_cast<std::size_t>(cause));
 }
 
@@ -181,13 +190,26 @@ void StoryMemory::resetCutOffCandidates()
     retries.endCounts(RetryCount::Kind::CutOffElections);
 }
 
-void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
+void StoryMemory::rememberVote(const StoryFact &fact, const fact::Voted &vote)
 {
     using Answer = fact::Voted::Answer;
     if (vote.isPreVote)
         return;
+    const NodeId voter = fact.who;
     TermVotes::CandidateVotes &candidate =
         findOrAddVotes(vote.term).candidates.at(vote.candidate.value);
+    if (vote.answer == Answer::Granted) {
+        Server &server = servers.at(voter.value);
+        server.hasVoteFromDisk = server.hasVoteFromDisk && vote.votedFor == vote.candidate;
+        if (!vote.isSaving) {
+            candidate.unsent.erase(voter);
+        } else if (!candidate.granted.contains(voter)) {
+            candidate.unsent.insert(voter);
+            // With Rule::OneVote off, a candidate whose requests wait may vote for a rival too.
+            if (!server.heldVote.isUnsentFor(voter, vote.term))
+                server.heldVote = {vote.candidate, vote.term, fact.at};
+        }
+    }
     candidate.responded.insert(voter);
     (vote.answer == Answer::Granted ? candidate.granted : candidate.refused).insert(voter);
     if (vote.answer == Answer::AlreadyVoted) {
@@ -213,6 +235,9 @@ void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::StartedEl
         return;
     servers.at(fact.who.value).lastCandidacyTerm = candidacy.term;
     servers.at(fact.who.value).lastCandidacyAt = fact.at;
+    servers.at(fact.who.value).hasVoteFromDisk = false;
+    if (candidacy.isSaving)
+        servers.at(fact.who.value).heldVote = {fact.who, candidacy.term, fact.at};
     findOrAddVotes(candidacy.term).candidates.at(fact.who.value).granted.insert(fact.who);
 }
 
@@ -227,8 +252,13 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
         if (elections.count > 1)
             elections.noteDefeat(*defeat);
     } else if (const auto *vote = fact.as<fact::Voted>()) {
-        rememberVote(who, *vote);
+        rememberVote(fact, *vote);
         elections.hasSummaryStep = elections.hasSummaryStep && !fact.isCaptioned();
+    } else if (const auto *sent = fact.as<fact::SentSavedVote>()) {
+        findOrAddVotes(sent->term).candidates.at(sent->candidate.value).unsent.erase(who);
+        if (HeldVote &held = servers.at(who.value).heldVote;
+            held.isUnsentFor(sent->candidate, sent->term))
+            held.sentAt = fact.at;
     } else if (const auto *lost = fact.as<fact::VoteDropped>()) {
         TermVotes::CandidateVotes &candidate = findOrAddVotes(lost->term).candidates.at(who.value);
         candidate.dropped.insert(lost->voter);
@@ -366,6 +396,8 @@ void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &heal
     } else {
         server.incomingSnapshot = {};
         server.unsavedSnapshotIndex = {};
+        server.heldVote = {};
+        server.hasVoteFromDisk = health.change == Change::Restart;
     }
     if (health.change == Change::Damage)
         server.isDamaged = true;

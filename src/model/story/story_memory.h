@@ -16,6 +16,9 @@ struct TermVotes {
     struct CandidateVotes {
         NodeSet responded; ///< The servers known to have handled the candidate's RequestVote.
         NodeSet granted;
+        /// The voters in `granted` that have not sent their vote, because it had to be saved first.
+        /// The candidate is never among them.
+        NodeSet unsent;
         /// The servers that have refused their vote for a known reason.
         NodeSet refused;
         NodeSet votedForRival; ///< The servers that refused because they had voted for a rival.
@@ -29,6 +32,9 @@ struct TermVotes {
         NodeSet droppedWhileDown;
         /// The servers that voted for the candidate, and then lost that vote in a failure.
         NodeSet votersThatLostVote;
+
+        /// Returns the votes that count: the candidate's own, and those that were sent.
+        [[nodiscard]] NodeSet cast() const { return granted - unsent; }
     };
 
     Term term;
@@ -60,8 +66,8 @@ struct ElectionRounds {
     std::bitset<namesOf(fact::FailedRetries::Cause{}).size()> captionedCauses = {};
 
     void noteDefeat(const fact::NotElected &defeat);
-    /// True if `cause` is late, dropped or held messages, and no summary step of these rounds has
-    /// given that cause yet.
+    /// True if `cause` is late, dropped or held messages or slow saves, and no summary step of
+    /// these rounds has given that cause yet.
     [[nodiscard]] bool isNewCause(fact::FailedRetries::Cause cause) const;
 
     /// Returns a copy of these rounds that includes the new candidacy of `candidate`. If an action
@@ -98,6 +104,22 @@ struct StoryMemory {
     /// can be left out. A shorter series may count too; see Chronicler::isLongCommandSeries().
     static constexpr std::size_t kMostFullyCaptionedCommands = 3;
 
+    /// A vote that had to wait for its save. A candidate's requests wait with its own vote.
+    struct HeldVote {
+        NodeId candidate;
+        Term term;
+        Instant since;
+        Instant sentAt = Instant::never();
+
+        [[nodiscard]] bool isFor(NodeId server, Term election) const
+        {
+            return candidate == server && term == election;
+        }
+        [[nodiscard]] bool isUnsentFor(NodeId server, Term election) const
+        {
+            return isFor(server, election) && sentAt.isNever();
+        }
+    };
     struct Server {
         /// The prevLogIndex of the last consistency check that the story saw fail on this server.
         /// Forged messages do not count. Reset to 0 when the server gets missed entries or installs
@@ -121,6 +143,10 @@ struct StoryMemory {
         /// When the server was last in fact::GenericAction::releasedServers; empty if never.
         std::optional<Instant> lastReleasedAt;
         bool isDamaged = false;
+        /// The server's last vote that had to wait. Cleared when the server fails.
+        HeldVote heldVote;
+        /// True if the server has restarted, and has not voted since.
+        bool hasVoteFromDisk = false;
         /// The snapshot whose chunks the server is collecting; its index is 0 if there is none.
         fact::ReceivingSnapshot incomingSnapshot;
         /// The lastIncludedIndex of an installed snapshot that is still being saved; otherwise 0.
@@ -220,7 +246,7 @@ private:
     void rememberClientFact(const StoryFact &fact);
     void rememberFaultFact(const StoryFact &fact);
     void rememberCommit(const StoryFact &fact, const fact::Committed &commit);
-    void rememberVote(NodeId voter, const fact::Voted &vote);
+    void rememberVote(const StoryFact &fact, const fact::Voted &vote);
     void rememberCandidacy(const StoryFact &fact, const fact::StartedElection &candidacy);
     void rememberHealth(const StoryFact &fact, const fact::Health &health);
     void rememberAction(const StoryFact &fact, const fact::GenericAction &acted);
