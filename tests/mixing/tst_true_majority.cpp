@@ -133,7 +133,8 @@ std::optional<bool> claimIn(const std::string &caption, bool hasDelays)
         || (!hasDelays && (has("are still a majority") || has("Only the side of"))))
         return true;
     if (has("there is no majority") || has("can get answers from a majority")
-        || has("outdated logs reach") || has("waits for a majority") || has("No candidate can win"))
+        || has("outdated logs reach") || has("No candidate can win")
+        || (has("waits for a majority") && !has("blocked by"))) // A save ends by itself.
         return false;
     return std::nullopt;
 }

@@ -18,6 +18,10 @@ def micros_in(text: str) -> float:
     return float(number) * {"µs": 1, "ms": 1e3, "s": 1e6}[unit]
 
 
+def names_in(text: str) -> list[str]:
+    return [] if text.endswith("servers") else re.split(", | and ", text)
+
+
 class Blame:
     """Reads a trace line by line. While a line is read, the cluster has the state before it."""
 
@@ -158,6 +162,13 @@ class Blame:
                 if is_held or self.time_held_up(server, message["sent"]) > 0:
                     yield message
 
+    def lacks_only_saves(self, server: str) -> bool:
+        """True if the server is the only leader, can act, and would work if no follower were blocked by a save."""
+        cluster = self.cluster
+        is_only_leader = [server] == [one for one in cluster.states if cluster.leads(one)]
+        can_act = server in cluster.running() - cluster.stalled
+        return is_only_leader and can_act and cluster.is_majority(server, cluster.loyal(server))
+
     def was_stalled(self, server: str) -> bool:
         """True if the server could not act for most of its shortest election timeout."""
         timeout = self.timeout_of(server)
@@ -229,9 +240,6 @@ class Blame:
                 self.late_terms.add(term)
             self.slow_savers[term] |= self.slow_savers_of(server, term)
 
-        def names_in(text: str) -> list[str]:
-            return [] if text.endswith("servers") else re.split(", | and ", text)
-
         def lost(found: re.Match[str], key: str, kind: str, reason: str = "") -> bool:
             drops = [one for one, why in self.dropped[int(found[1])] if one["type"] == kind and reason in ("", why)]
             return set(names_in(found[2])) <= {one[key] for one in drops}
@@ -272,6 +280,9 @@ class Blame:
             ("send", "stall"),
             {
                 r"No answer came from (\S+) in time": lambda found: found[1] not in self.replied[client],
+                r"(\S+) leads, but (.+) \w+ blocked by": lambda found: self.cluster.leads(found[1])
+                and set(names_in(found[2])) <= self.cluster.stalled,
+                "No leader works yet": lambda _: not any(map(self.lacks_only_saves, self.cluster.states)),
                 "waits for a majority": lambda _: not is_committed,
                 "which is committed already": lambda _: is_committed,
                 r"It cannot know that (\S+) is down": lambda found: found[1] in down,

@@ -678,6 +678,7 @@ class Witness:
             commands=len(commands),
             older=entries[-1].term < state["currentTerm"],
             ledger=False,
+            learned=self.names_learned_command(entry, cluster.states[node]["commitIndex"]),
             down=voters & cluster.down,
             members=lambda fact: "members" not in fact or [set(fact["members"])] == entries[0].config,
             formerVoters=lambda f: "formerVoters" not in f or not entry or set(f["formerVoters"]) == entry.config[0],
@@ -688,6 +689,16 @@ class Witness:
             for key in "commands", "older", "countedTerm", "entryIndex", "entryTerm", "command", "learners":
                 self.truths[-1].keys.pop(key, None)
         self.committed = index
+
+    def names_learned_command(self, entry: Entry | None, known: int) -> Callable[[Json], bool]:
+        """Judges which command a leader learns to be committed. It is at or before `entry`, and after the index `known`."""
+        while entry and not entry.is_command:
+            entry = entry.before
+        if entry is None or entry.value is None or entry.index <= known:
+            return lambda fact: "learned" not in fact or entry is None
+        is_named = names_command(entry.value)
+        is_optional = not self.is_safe
+        return lambda fact: (is_optional and "learned" not in fact) or is_named({"command": fact.get("learned", "")})
 
     def on_ledger(self, node: str) -> None:
         for truth in self.truths[-8:]:
@@ -753,11 +764,20 @@ class Witness:
             self.note("keep", node, index=previous + len(request["entries"]), lastIndex=was["lastLogIndex"])
         if cluster.entry(was) is not cluster.entry(state):
             self.note_new_log(node, request, was, state)
+        self.allow_removal(node, was, state)
         entry = cluster.entry(state, state["commitIndex"]) if state["commitIndex"] > was["commitIndex"] else None
         while entry and not entry.is_command:
             entry = entry.before
         if entry and was["commitIndex"] < entry.index <= self.committed:
             self.note("learn", node, leader=leader, commitIndex=state["commitIndex"], **entry_keys(entry))
+
+    def allow_removal(self, node: str, was: Json, state: Json) -> None:
+        """Allows the fact that a follower learns of the commit of an entry that takes away its vote."""
+        entry = self.cluster.entry(state, state["commitIndex"])
+        while entry and entry.index > was["commitIndex"]:
+            if node not in set().union(*entry.config) and (not entry.before or node in entry.before.config[0]):
+                self.allow("learnRemoval", node, index=entry.index)
+            entry = entry.before
 
     def note_new_log(self, node: str, request: Json, was: Json, state: Json) -> None:
         cluster, leader, last = self.cluster, request["from"], state["lastLogIndex"]

@@ -138,6 +138,9 @@ News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) cons
     if (all.messageContent == MessageContent::Answers)
         return {phrase("News", "The answer is dropped."),
                 phrase("News", "The client cannot know whether its command took effect.")};
+    if (all.hasClientRequest && all.messageCount == 1)
+        return {phrase("News", "The request is dropped."),
+                phrase("News", "The client cannot know that.")};
     if (all.messageContent == MessageContent::Votes && all.sender.isServer())
         return {phrase("News", "The vote of %1 is dropped.").arg(name(all.sender)),
                 phrase("News", "A vote counts only if it arrives.")};

@@ -279,6 +279,11 @@ News CaptionWriter::captionFor(const fact::NetworkChange &network) const
 
 std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetries) const
 {
+    if (const NodeSet blocked = failedRetries.slowSavers; !blocked.empty())
+        return (blocked.size() == 1
+                    ? phrase("News", "%1 leads, but %2 is blocked by its save.")
+                    : phrase("News", "%1 leads, but %2 are blocked by their saves."))
+            .arg(name(failedRetries.leader), names(blocked));
     if (!failedRetries.serverLackingReplies.isServer())
         return phrase("News", "No leader works yet.");
     return (failedRetries.heartbeatsPreventElection
@@ -298,7 +303,7 @@ std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) con
         if (failedRetries.isCommitted)
             return phrase("News", "%1 keeps sending %2, which is committed already.")
                 .arg(actorName(), command);
-        return lacksMajority(failedRetries)
+        return lacksMajority(failedRetries) || !failedRetries.slowSavers.empty()
                    ? phrase("News", "%1 waits for a majority.").arg(command)
                    : phrase("News", "%1 keeps sending %2.").arg(actorName(), command);
     }

@@ -151,6 +151,9 @@ std::string CaptionWriter::reasonOf(const fact::Committed &commit) const
     if (commit.includesOlderTerm && commit.countedEntryTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
+    if (!commit.learnedCommand.text.empty() && m_step.find<fact::Appended>() == nullptr)
+        return phrase("News", "So %1 learns that %2, of an older term, is committed too.")
+            .arg(actorName(), commandNoun(commit.learnedCommand.asCommand()));
     if (commit.countsNoop && commit.commandCount == 0)
         return onlyIfStatingGeneralRule(phrase("News", "A leader begins with this empty entry."));
     if (commit.countedServers.empty()
@@ -180,6 +183,7 @@ News CaptionWriter::captionFor(const fact::Committed &last) const
         commit.from = earlier.from;
         commit.commandCount += earlier.commandCount;
         commit.includesOlderTerm = earlier.includesOlderTerm;
+        commit.learnedCommand = earlier.learnedCommand;
         commit.formerVoters =
             earlier.resultingVoters.empty() ? commit.formerVoters : earlier.formerVoters;
         commit.newLearners =
@@ -187,11 +191,12 @@ News CaptionWriter::captionFor(const fact::Committed &last) const
         commit.resultingVoters =
             commit.resultingVoters.empty() ? earlier.resultingVoters : commit.resultingVoters;
     }
+    const bool needsReason = commit.includesOlderTerm || !commit.resultingVoters.empty()
+                             || !commit.learnedCommand.text.empty();
     if (commit.commandCount > 1)
         return {phrase("News", "%1 commands are committed, up to %2.")
                     .arg(numeral(commit.commandCount), nounOf(commit.entry, m_names)),
-                commit.includesOlderTerm || !commit.resultingVoters.empty() ? reasonOf(commit)
-                                                                            : std::string()};
+                needsReason ? reasonOf(commit) : std::string()};
     return {asSentence(phrase("News", "%1 is committed").arg(nounOf(commit.entry, m_names))),
             reasonOf(commit)};
 }
@@ -210,6 +215,13 @@ News CaptionWriter::captionFor(const fact::LearnedCommit &learned) const
                 .arg(followerNames(), nounOf(learned.entry, m_names)),
             onlyIfStatingGeneralRule(
                 phrase("News", "A later message from %1 says so.").arg(name(learned.leader)))};
+}
+
+News CaptionWriter::captionFor(const fact::LearnedRemoval &) const
+{
+    return {singularOrPlural(phrase("News", "%1 learns that it is removed from the voters."),
+                             phrase("News", "%1 learn that they are removed from the voters."))
+                .arg(actorNames())};
 }
 
 News CaptionWriter::captionFor(const fact::KeptEntries &kept) const

@@ -113,6 +113,7 @@ private:
     [[nodiscard]] News captionFor(const fact::Committed &last) const;
     [[nodiscard]] News captionFor(const fact::Recommitted &commit) const;
     [[nodiscard]] News captionFor(const fact::LearnedCommit &learned) const;
+    [[nodiscard]] News captionFor(const fact::LearnedRemoval &) const;
     [[nodiscard]] News captionFor(const fact::KeptEntries &kept) const;
     [[nodiscard]] News captionFor(const fact::RejectedStaleLeader &rejected) const;
     [[nodiscard]] News captionFor(const fact::FailedConsistencyCheck &refused) const;

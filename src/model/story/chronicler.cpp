@@ -228,8 +228,12 @@ void Chronicler::handleServerEvent(const Event &event)
         const Index last = compact->lastIncludedIndex;
         const bool isEarly =
             last > change.after.commitIndex && isRuleOff(id, Rule::SnapshotApplied);
+        // A removed server takes a snapshot only to remember its removal after a restart.
+        const auto *yielded = findInTurn<fact::Yielded>();
+        const bool keepsRemoval = findInTurn<fact::LearnedRemoval>() != nullptr
+                                  || (yielded && yielded->cause == fact::Yielded::Cause::Removed);
         add(id, fact::Compacted{last},
-            !memory().captionsOnlyCommits() || m_turn.isAction || isEarly);
+            isEarly || (!keepsRemoval && (!memory().captionsOnlyCommits() || m_turn.isAction)));
         if (isEarly)
             addBreach(id, {.rule = Rule::SnapshotApplied, .index = last});
     } else if (const auto *givenUp = std::get_if<what::GiveUpChange>(&event.body)) {
@@ -285,7 +289,8 @@ void Chronicler::addConcession(const StoryFact &stepDown)
         return one.who == stepDown.who && one.isCaptioned()
                && (one.as<fact::Stored>() || one.as<fact::CaughtUp>()
                    || one.as<fact::FailedConsistencyCheck>() || one.as<fact::DeletedEntries>()
-                   || one.as<fact::ReceivingSnapshot>() || one.as<fact::InstalledSnapshot>());
+                   || one.as<fact::ReceivingSnapshot>() || one.as<fact::InstalledSnapshot>()
+                   || one.as<fact::LearnedRemoval>());
     });
     if (mainFact != m_turnFacts.end() && !m_turn.isForged)
         m_turnFacts.insert(mainFact + 1,

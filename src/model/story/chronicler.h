@@ -292,6 +292,7 @@ private:
                              Index firstNew);
     void handleSnapshotChunk(const ServerEventContext &change, const InstallSnapshot &chunk);
     void recordIfSnapshotSaved(const ServerEventContext &change);
+    void recordIfRemoved(const ServerEventContext &change);
     void recordDroppedEntries(const what::Drop &drop);
     void recordIfFromFormerLeader(const ServerEventContext &change, std::size_t factsBefore);
     void recordAppendEntriesRefusal(const ServerEventContext &change, const AppendEntries &request);
@@ -316,6 +317,7 @@ private:
     void handleSentRequest(const Message &message);
     void recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent);
     void fillInUnansweredLeader(fact::FailedRetries &failedRetries) const;
+    void fillInBlockedFollowers(fact::FailedRetries &failedRetries) const;
     void recordAnswerToClient(NodeId client, const what::Return &answer);
     void handleClientTraffic(const ServerEventContext &change);
     void recordReadOrDuplicate(const Message &message);

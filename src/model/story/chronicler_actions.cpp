@@ -109,6 +109,8 @@ void Chronicler::countAffectedMessage(const Message &message)
                                 : fact::GenericAction::MessageContent::Mixed;
     if (message.from.isServer() && !server(message.from).up && !isHeartbeat(message))
         acted->isSenderDown = true;
+    if (std::holds_alternative<ClientRequest>(message.body))
+        acted->hasClientRequest = true;
 }
 
 void Chronicler::handleInjectedMessage(const Message &message)
@@ -148,7 +150,7 @@ bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
         return false; // Another fact describes the effect.
     if (isCurrentActionOneOf<act::Inject>())
         return acted.kind == fact::GenericAction::Kind::Forgery;
-    if (acted.isByUser
+    if (acted.isByUser || (isCurrentActionOneOf<act::Drop>() && acted.hasClientRequest)
         || (isCurrentActionOneOf<act::Drop>() && acted.isSenderDown
             && m_nextActionAuthor != Author::Lesson))
         return true;

@@ -139,8 +139,10 @@ void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCo
     if (failedRetries.cause == Cause::TooFewRunning
         && std::ranges::any_of(m_scene.servers, cannotRestart))
         failedRetries.cause = Cause::NoMajority;
-    if (failedRetries.cause == Cause::NoLeader)
+    if (failedRetries.cause == Cause::NoLeader) {
         fillInUnansweredLeader(failedRetries);
+        fillInBlockedFollowers(failedRetries);
+    }
     add(client, std::move(sent), false);
     addFailedRetry(client, std::move(failedRetries), rounds.hasSummaryStep);
 }
@@ -159,6 +161,21 @@ void Chronicler::fillInUnansweredLeader(fact::FailedRetries &failedRetries) cons
     failedRetries.serverLackingReplies = leader->id;
     failedRetries.heartbeatsPreventElection =
         hasBuiltInServers() && (voters - timerResetServers).empty();
+}
+
+/// Names the leader and its blocked followers, if only their saves keep that leader from working.
+void Chronicler::fillInBlockedFollowers(fact::FailedRetries &failedRetries) const
+{
+    const ServerView *leader =
+        connectedLeaderAmong(m_scene.servers, m_scene.links, m_scene.options);
+    if (leader == nullptr || !canAct(*leader, m_scene.options))
+        return;
+    const NodeSet voters = reachableSupportersOf(*leader, m_scene.servers, m_scene.links)
+                           & quorumOf(*leader, leader->status).members().allVoters();
+    failedRetries.slowSavers =
+        voters.where([this](NodeId id) { return !canAct(server(id), m_scene.options); });
+    if (!failedRetries.slowSavers.empty())
+        failedRetries.leader = leader->id;
 }
 
 void Chronicler::recordAnswerToClient(NodeId client, const what::Return &answer)

@@ -223,6 +223,10 @@ void Chronicler::recordCommit(const ServerEventContext &change)
         ++following;
     const bool endsChange = members && !members->isJoint();
     const bool isFollowed = commandCount > 0 && following > 0;
+    const Index learned =
+        assumptionsHold() && earlier == nullptr
+            ? lastCommandIn(change.server, change.before.commitIndex.next(), from.previous())
+            : Index{};
     add(change.server.id,
         fact::Committed{
             .from = from,
@@ -245,7 +249,8 @@ void Chronicler::recordCommit(const ServerEventContext &change)
             .isInLongSeries =
                 isLongCommandSeries(memory().consecutiveCommitCount + commandCount + following),
             .newLearners = newLearners,
-            .clientOps = std::move(clientOps)});
+            .clientOps = std::move(clientOps),
+            .learnedCommand = fact::EntrySummary::of(log, learned).command});
     checkMajorityRules(change, counted, quorum);
     if (log.has(at) && log.termAt(at) < term)
         addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});
@@ -301,6 +306,7 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
     if (firstNew <= after.lastLogIndex)
         recordStoredEntries(change, request, firstNew);
     checkFollowerRules(change, request);
+    recordIfRemoved(change);
     if (memory().captionsOnlyCommits() || findInTurn<fact::RuleBreach>())
         return;
     const Index end = request.prevLogIndex.plus(request.entries.size());
@@ -322,6 +328,31 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
         add(change.server.id,
             fact::LearnedCommit{change.sender(), request.leaderCommit, after.commitIndex,
                                 fact::EntrySummary::of(log, at)});
+}
+
+/// Adds a fact if a follower has just learned that its removal from the voters is committed. One
+/// event gets one caption. So the removal replaces the caption of stored entries, and has none
+/// itself beside a deletion, a leader's step-down or the effect of a disabled rule.
+void Chronicler::recordIfRemoved(const ServerEventContext &change)
+{
+    const NodeId id = change.server.id;
+    if (change.after.commitIndex <= change.before.commitIndex)
+        return;
+    const Log &log = change.server.log;
+    const auto members = log.membersAt(change.after.lastLogIndex);
+    if (!members || members->index <= change.before.commitIndex
+        || members->index > std::min(change.after.commitIndex, memory().committed)
+        || members->configuration.allVoters().contains(id) || !hasBuiltInServers()
+        || !votersBefore(log, members->index, m_scene.firstVoters).contains(id)
+        || latestQuorum().members().allVoters().contains(id)) // It may have been added again.
+        return;
+    const bool isCaptioned = change.before.role != Role::Leader
+                             && !findInTurn<fact::DeletedEntries>()
+                             && !findInTurn<fact::RuleBreach>();
+    for (StoryFact &one : m_turnFacts)
+        if (isCaptioned && (one.as<fact::CaughtUp>() || one.as<fact::Stored>()))
+            one.stepRole = StoryFact::StepRole::Uncaptioned;
+    add(id, fact::LearnedRemoval{members->index}, isCaptioned);
 }
 
 /// Adds a fact when a follower installs a snapshot. On the built-in servers, also adds a fact for

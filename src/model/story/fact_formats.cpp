@@ -233,7 +233,7 @@ void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
             return;
         if constexpr (std::is_same_v<Value, fact::Excerpt>) {
             if (!value.text.empty())
-                json.field(key, beginningForJson(value.text, key == "command"));
+                json.field(key, beginningForJson(value.text, key != "value"));
         } else if (!isOmittedFromJson(value)) {
             writeFactValue(json.key(key), value, names);
         }

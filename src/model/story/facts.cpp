@@ -105,6 +105,7 @@ std::uint64_t StoryFact::groupKey() const
                                 : of(it.leader.value, 0, 0);
                  },
                  [&](const LearnedCommit &it) { return of(it.leader.value, it.entry.index.value); },
+                 [&](const LearnedRemoval &it) { return of(it.index.value); },
                  [&](const RejectedStaleLeader &it) {
                      return of(it.leader.value, it.term.value, it.currentTerm.value);
                  },

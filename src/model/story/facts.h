@@ -23,14 +23,14 @@ using FactBody =
     std::variant<fact::NotElected, fact::VoteDropped, fact::SentSavedVote, fact::EntriesDropped,
                  fact::FromFormerLeader, fact::LostState, fact::LeadersLastCommand,
                  fact::MajorityOutlook, fact::Conceded, fact::RuleBreach, fact::GenericAction,
-                 fact::FailedRetries, fact::Compacted, fact::LearnedCommit, fact::KeptEntries,
-                 fact::SentCommand, fact::DuplicateCommand, fact::AcceptedRead, fact::Redirected,
-                 fact::RejectedStaleLeader, fact::Stored, fact::CaughtUp, fact::LoweredNextIndex,
-                 fact::Answered, fact::Appended, fact::StartedElection, fact::Voted,
-                 fact::StartedTransfer, fact::AbortedChangeOrTransfer, fact::FailedConsistencyCheck,
-                 fact::ReceivingSnapshot, fact::SavedSnapshot, fact::InstalledSnapshot,
-                 fact::DeletedEntries, fact::Yielded, fact::Recommitted, fact::Committed,
-                 fact::Elected, fact::NetworkChange, fact::Health, fact::Violated>;
+                 fact::FailedRetries, fact::Compacted, fact::LearnedCommit, fact::LearnedRemoval,
+                 fact::KeptEntries, fact::SentCommand, fact::DuplicateCommand, fact::AcceptedRead,
+                 fact::Redirected, fact::RejectedStaleLeader, fact::Stored, fact::CaughtUp,
+                 fact::LoweredNextIndex, fact::Answered, fact::Appended, fact::StartedElection,
+                 fact::Voted, fact::StartedTransfer, fact::AbortedChangeOrTransfer,
+                 fact::FailedConsistencyCheck, fact::ReceivingSnapshot, fact::SavedSnapshot,
+                 fact::InstalledSnapshot, fact::DeletedEntries, fact::Yielded, fact::Recommitted,
+                 fact::Committed, fact::Elected, fact::NetworkChange, fact::Health, fact::Violated>;
 
 /// One thing that happened in a run.
 struct StoryFact {

@@ -50,6 +50,8 @@ struct GenericAction {
     /// The servers whose messages may have waited until this action. It has ended the blocking of
     /// their disks, or the holding of all messages.
     NodeSet releasedServers = {};
+    /// True if a client's request is among the dropped or duplicated messages.
+    bool hasClientRequest = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -64,6 +66,7 @@ struct GenericAction {
         visit("_senderDown", it.isSenderDown);
         visit("_voters", it.requestedVoters);
         visit("_released", it.releasedServers);
+        visit("_request", it.hasClientRequest);
     }
 };
 
@@ -262,7 +265,9 @@ struct FailedRetries {
     /// For VotesDropped: the candidates that missed a majority because votes were dropped; may be
     /// empty.
     NodeSet candidates = {};
-    NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
+    /// For Cause::LeaderExists: the working leader. For Cause::NoLeader: a leader that would work
+    /// if `slowSavers` were not blocked.
+    NodeId leader = {};
     /// For Cause::SplitVote, VotesLate, VotesDropped and SlowSaves: the term of the failed
     /// election.
     Term term = {};
@@ -286,7 +291,8 @@ struct FailedRetries {
     bool reachesElectableServer = false;
     /// True if `command` is committed already, so that the client only lacks the answer.
     bool isCommitted = false;
-    /// For Cause::SlowSaves: the servers whose saves have made the votes late.
+    /// For Cause::SlowSaves: the servers whose saves have made the votes late. For Cause::NoLeader:
+    /// the followers of `leader` that long saves block.
     NodeSet slowSavers = {};
 
     static void fields(auto &it, auto &&visit)

@@ -151,6 +151,9 @@ struct Committed {
     /// For each client, the highest serial number among its commands that have been committed so
     /// far. Indexed by NodeId::clientPlace(); a missing item counts as 0.
     std::vector<std::uint64_t> clientOps = {};
+    /// The last command that an earlier leader has committed, if this leader learns of that commit
+    /// only through this one. Otherwise, or if Raft's guarantees may not apply, its text is empty.
+    Excerpt learnedCommand = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -173,6 +176,7 @@ struct Committed {
         visit("_long", it.isInLongSeries);
         visit("_newLearners", it.newLearners);
         visit("_clientOps", it.clientOps);
+        visit("learned", it.learnedCommand);
     }
 };
 
@@ -210,6 +214,15 @@ struct LearnedCommit {
         visit("commitIndex", it.commitIndex);
         EntrySummary::fields(it.entry, visit);
     }
+};
+
+/// A follower learns that the configuration which takes away its vote is committed.
+struct LearnedRemoval {
+    static constexpr const char *kName = "learnRemoval";
+
+    Index index = {}; ///< The index of that configuration.
+
+    static void fields(auto &it, auto &&visit) { visit("index", it.index); }
 };
 
 /// A follower gets a late AppendEntries that ends before the end of its log. Nothing conflicts, so
