@@ -24,10 +24,10 @@ struct PageClaim {
 
 // clang-format off
 const std::vector<PageClaim> kPageClaims{
-    {1, "Each server waits for a message", "leaders 0; inflight 0"},
+    {1, "waits for a message from a leader", "leaders 0; inflight 0"},
     {1, "S3 becomes a candidate", "S3 state=Candidate currentTerm=1 votedFor=S3; inflight 2 type=RequestVote"},
     {1, "The hollow diamond with the tick", "not inflight 0 type=RequestVoteReply voteGranted=on"},
-    {1, "S3 becomes the leader of term 1", ">S3 leads term 1."},
+    {1, "S3 becomes the leader of term 1", ">S3 leads term 1.; inflight 2 type=AppendEntries"},
     {1, "so they stay followers", "S1 state=Follower; S2 state=Follower"},
     {1, "S1 has started term 2", "S1 currentTerm=2; S3 state=Leader currentTerm=1"},
     {1, "at most one leader", "leaders 1"},
@@ -38,7 +38,7 @@ const std::vector<PageClaim> kPageClaims{
     {3, "The cluster has a leader", "leaders 1"},
     {3, "as entry 2", ">Entry 2, x=3, is on 1 of 5 servers; client C1 pending"},
     {3, "The leader counts the copies", "leader commitIndex=1; not inflight 0 type=AppendEntriesReply"},
-    {3, "The entry is solid now", ">All its entries are committed; applied leader 2 \"put x 3\"; ledger 2 \"put x 3\""},
+    {3, "The entry is solid now", ">All its entries are committed; applied leader 2 \"put x 3\"; ledger 2 \"put x 3\"; S2 last=1.2; S5 last=1.2; S1 match.S2=1 match.S3=2 match.S4=2 match.S5=1"},
     {3, "The followers do not know yet", "client C1 done; S1 state=Leader; S2 commitIndex=1; S3 commitIndex=1; S4 commitIndex=1; S5 commitIndex=1"},
     {3, "x is 3 everywhere", "sync S1 S2 S3 S4 S5; S1 lastApplied=2; S2 lastApplied=2"},
     {3, "the client gets its reply.", "client C1 done"},
@@ -60,7 +60,7 @@ const std::vector<PageClaim> kPageClaims{
     {6, "S2 is still the leader", ">S2 leads term 1 without a majority"},
     {6, "two leaders", "leaders 2; >S2 still acts as leader of the older term 1"},
     {6, "stored on S1 and S2 only", "S1 last=1.3; S2 last=1.3 commitIndex=2; client C1 pending"},
-    {6, "three of five servers have stored x=2", "ledger 4 \"put x 2\"; S2 last=1.3"},
+    {6, "has committed x=2 with three of five", "ledger 4 \"put x 2\"; S2 last=1.3"},
     {6, "was replaced", "S2 state=Follower lastLogIndex=4; sync"},
     {7, "elected leader of term 8", "L state=Leader currentTerm=8; b lastLogIndex=4; d lastLogIndex=12"},
     {7, "entry 10 of term 6", "L last=6.10"},
