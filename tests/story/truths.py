@@ -760,8 +760,11 @@ class Witness:
                 heartbeat=not request["entries"],
                 currentTerm=was["currentTerm"],
             )
-        elif previous + len(request["entries"]) < was["lastLogIndex"] == state["lastLogIndex"]:
-            self.note("keep", node, index=previous + len(request["entries"]), lastIndex=was["lastLogIndex"])
+        # A follower cannot check the term of an entry in its snapshot, so it may accept what differs there.
+        may_fit = not own or own.term == request["prevLogTerm"] or previous <= was["commitIndex"]
+        end = previous + len(request["entries"])
+        if may_fit and request["term"] >= was["currentTerm"] and end < was["lastLogIndex"] == state["lastLogIndex"]:
+            self.note("keep", node, index=end, lastIndex=was["lastLogIndex"])
         if cluster.entry(was) is not cluster.entry(state):
             self.note_new_log(node, request, was, state)
         self.allow_removal(node, was, state)

@@ -180,8 +180,12 @@ fact::StartedElection Chronicler::candidacyOf(const ServerEventContext &change) 
         || contact.at <= memory().of(id).electionTimerDisturbedAt
         || isRuleOff(id, Rule::HeartbeatReset))
         return candidacy;
-    if (const auto &save = m_blockingSaves.at(id.value); save && save->end == m_now)
-        return candidacy; // Heartbeats may have come while its own save has blocked it.
+    // Heartbeats may have come while its own save has blocked it. That ends with the save, or
+    // earlier by an action.
+    if (const auto &save = m_blockingSaves.at(id.value);
+        save && save->end >= m_now
+        && (save->end == m_now || wasPausedOrReleased(id, m_now - Duration{1})))
+        return candidacy;
     candidacy.timeSinceLeaderContact = m_now - contact.at;
     const ServerView &leader = server(contact.leader);
     if (!leader.leads())

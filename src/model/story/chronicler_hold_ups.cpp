@@ -7,8 +7,11 @@ namespace flotilla {
 
 void Chronicler::trackBlockingSave(const ServerView &blocked)
 {
-    if (blocked.isBlocked())
-        m_blockingSaves.at(blocked.id.value) = blocked.disk->save;
+    std::optional<SaveInProgress> &known = m_blockingSaves.at(blocked.id.value);
+    if (!blocked.isBlocked() || (known && known->end == blocked.disk->save->end))
+        return;
+    known = blocked.disk->save;
+    known->begin = std::max(known->begin, m_now); // An action may make a running save blocking.
 }
 
 std::optional<Instant> Chronicler::lastResumeOf(NodeId id) const
