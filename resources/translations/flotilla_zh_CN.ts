@@ -2725,10 +2725,6 @@
         <translation>命令是怎样提交的</translation>
     </message>
     <message>
-        <source>Every command takes the same steps: the leader appends it, a majority stores it, the leader commits it, and the client gets its reply.</source>
-        <translation>每条命令的流程都一样：领导者追加，多数派存储，领导者提交，客户端收到回复。</translation>
-    </message>
-    <message>
         <source>The leader crashes</source>
         <translation>领导者崩溃</translation>
     </message>
@@ -2781,10 +2777,6 @@ Raft 的作者起初试过给服务器排优先级，但每种方案都会带来
         <translation>C1 把命令 x=2 发给了 S2，但只有 S1 和 S2 存储了它。五台中的两台不是多数派，所以 S2 无法提交，客户端也收不到回复。</translation>
     </message>
     <message>
-        <source>The client received no reply from S2, so it tried a server on the other side. There, three of five servers have stored x=2, so it is committed.</source>
-        <translation>客户端等不到 S2 的回复，就改发给另一侧的服务器。那一侧有五台中的三台存储了 x=2，所以提交成功。</translation>
-    </message>
-    <message>
         <source>Heal the network: click “Heal all links”.</source>
         <translation>修复网络：点击“修复所有链路”。</translation>
     </message>
@@ -2795,14 +2787,6 @@ Raft 的作者起初试过给服务器排优先级，但每种方案都会带来
     <message>
         <source>Why a majority isn&apos;t enough</source>
         <translation>为什么多数派还不够</translation>
-    </message>
-    <message>
-        <source>The third lesson said that an entry on a majority of the servers is committed. There is one exception. Figure 8 of the Raft paper shows it, with three crashes.
-
-S1 is the leader of term 2. Its entry “two” is stored on S1 and S2 only.</source>
-        <translation>第 3 课说过，条目复制到多数派就算提交。但有一个例外，Raft 论文的图 8 用三次崩溃演示了它。
-
-S1 是任期 2 的领导者，它的条目“two”只复制到了 S1 和 S2。</translation>
     </message>
     <message>
         <source>S1 has crashed. S5 was elected in term 3 with the votes of S3 and S4, which have no entry 2. S5 has just received the entry “three” from a client, and its links fail.
@@ -2819,14 +2803,6 @@ The entry “three” waits for this.</source>
         <translation>所以 Raft 规定：领导者只能靠统计副本数来提交本任期的条目。这样的条目一旦复制到多数派，日志较旧的服务器就无法当选。它提交时，之前的条目也一并提交。
 
 “three”正在等这样一个条目。</translation>
-    </message>
-    <message>
-        <source>One entry of term 5 is on a majority, so all three entries are committed.
-
-Normally a new leader does not wait for a client. It appends an empty entry of its own term first: the no-op that you have seen in other lessons.</source>
-        <translation>任期 5 的条目已复制到多数派，所以三个条目都提交了。
-
-新领导者通常不等客户端，一当选就追加一个本任期的空条目，也就是你在其他课里见过的 no-op。</translation>
     </message>
     <message>
         <source>A client that retries</source>
@@ -2937,10 +2913,6 @@ The second rule: each command of a client has a serial number.</source>
         <translation>它拿到了多数派的选票，成为领导者，并靠心跳维持地位。</translation>
     </message>
     <message>
-        <source>The entry is on a majority, so it is committed. The leader has written it to leader_logs.db.</source>
-        <translation>条目在多数派上，所以已提交。领导者已把它写入 leader_logs.db。</translation>
-    </message>
-    <message>
         <source>That server is not the leader, but it redirects the client to the new leader.</source>
         <translation>那台服务器不是领导者，但它把客户端重定向到新领导者。</translation>
     </message>
@@ -2955,18 +2927,6 @@ The second rule: each command of a client has a serial number.</source>
     <message>
         <source>d still has its two extra entries. They are not in conflict yet: the leader has no entry 11.</source>
         <translation>d 仍有两个多余的条目。它们还没有冲突：领导者没有条目 11。</translation>
-    </message>
-    <message>
-        <source>Three servers store the same list of commands, so that no command is lost if one server fails. For this they need a leader, which they elect themselves.
-
-Each server waits for a message from a leader. The ring around it is its election timer. It starts with a random election timeout.
-
-Press Next and watch the timers run down.</source>
-        <translation>三台服务器维护同一份命令列表，这样即使一台出故障，命令也不会丢。为此它们要自己选出一个领导者。
-
-每台服务器都在等领导者的消息。外面的圆环是选举计时器，超时时间是随机的。
-
-按“下一页”，看计时器走完。</translation>
     </message>
     <message>
         <source>Each rule of Raft protects a guarantee. In this lesson you disable three rules and see which guarantee is violated.</source>
@@ -3269,14 +3229,6 @@ Flotilla names the rule and the line of the source: raft.go:239. Right-click the
 Flotilla 指出了规则和源代码行：raft.go:239。右键点击空心菱形，选择“为什么？”，查看起因。</translation>
     </message>
     <message>
-        <source>The leader has appended the command to its log, the row with the crown, as entry 2. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
-
-So the client gets no reply yet. First the leader sends the entry to all other servers.</source>
-        <translation>领导者把命令追加到自己的日志（带王冠的那一行），成为条目 2。虚线框表示“未提交”：这台服务器此时出故障，条目就可能丢失。
-
-所以还不能回复客户端。领导者先把条目发给其他所有服务器。</translation>
-    </message>
-    <message>
         <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
 
 The followers do not know yet that the entry is committed. The bar in each row shows how far that server knows: its commitIndex. The next heartbeat moves the bars.</source>
@@ -3437,14 +3389,6 @@ Never restart a member whose data is lost. Remove it, add it again, and start it
         <translation>候选者不需要全部选票。所以即使有些服务器宕机，集群也能选出领导者。</translation>
     </message>
     <message>
-        <source>The leader immediately sends messages to the other servers. Each message restarts their election timers, so they stay followers.
-
-Now let a timer expire all the same.</source>
-        <translation>领导者立即向其他服务器发送消息。每条消息都会重置选举计时器，所以它们一直是跟随者。
-
-现在我们偏要让一个计时器到期。</translation>
-    </message>
-    <message>
         <source>S1 has started term 2, which has its own colour. S3 is still the leader of term 1.</source>
         <translation>S1 开始了任期 2，它有自己的颜色。S3 仍是任期 1 的领导者。</translation>
     </message>
@@ -3463,10 +3407,6 @@ Now let a timer expire all the same.</source>
     <message>
         <source>It leads until S1 has won</source>
         <translation>担任领导者，直到 S1 获胜</translation>
-    </message>
-    <message>
-        <source>The higher term is enough. S3 does not check whether the election was needed (§5.1).</source>
-        <translation>任期更高就够了。S3 不会检查这次选举是否必要（§5.1）。</translation>
     </message>
     <message>
         <source>A server that receives a message with a higher term becomes a follower. This rule applies to all servers, also to a leader.
@@ -3675,10 +3615,6 @@ The old leader is still paused and still shows its crown.</source>
     <message>
         <source>Next, S1 leads again and copies “two” to S3, a third server. Will S1 commit it?</source>
         <translation>接下来 S1 再次成为领导者，把“two”复制到第三台服务器 S3。S1 会提交它吗？</translation>
-    </message>
-    <message>
-        <source>This is the exception: the entry is of an earlier term.</source>
-        <translation>这就是那个例外：该条目属于较早的任期。</translation>
     </message>
     <message>
         <source>Now S1 crashes and S5 returns. Can S5 be elected without “two”?</source>
@@ -4625,14 +4561,6 @@ The program has one bug. Watch for the place where it first shows.</source>
         <translation>两边都接受命令，但只有多数派能提交。网络恢复后，S1 和 S2 会删除它们的条目（§5.3）。</translation>
     </message>
     <message>
-        <source>The entry is on a majority of the disks, so it is committed. The shape shows the servers that the leader has counted. The entry is solid now, in every log that has it. Even if any two servers fail, another server still has the entry.
-
-The leader applies the command: its value of x is 3. It also writes the entry to leader_logs.db, below the logs.</source>
-        <translation>条目已在多数派上落盘，因此提交。色块表示领导者统计到的服务器。现在它在每份日志里都是实心的。即使任意两台服务器出故障，条目也不会丢。
-
-领导者应用这条命令，它的 x 变成 3，并把条目写入日志下方的 leader_logs.db。</translation>
-    </message>
-    <message>
         <source>The red wall cuts all links between S1, S2 and the other three servers. Only one side has a majority. The servers do not know this. S2 is still the leader, but its messages to the other side are dropped.</source>
         <translation>红色的墙断开了 S1、S2 与另外三台服务器之间的所有链路。只有一侧是多数派，但服务器自己并不知道。S2 仍是领导者，只是它发往另一侧的消息都会被丢弃。</translation>
     </message>
@@ -4937,20 +4865,12 @@ Source: https://github.com/nats-io/nats-server/issues/7564, with issue 7567.</so
         <translation>条目什么时候算已提交？</translation>
     </message>
     <message>
-        <source>When the leader that created it has stored it on a majority of the servers, itself included. This also commits all earlier entries (§5.3). The leader then applies the entry and replies to the client, without waiting for the other servers.</source>
-        <translation>当创建它的领导者把它存到了多数派（包括自己）上时。这同时也提交了之前的所有条目（§5.3）。随后领导者应用该条目并回复客户端，不必等待其余的服务器。</translation>
-    </message>
-    <message>
         <source>Three of five servers have x=1. It is committed, and the client has its reply.</source>
         <translation>五台服务器中有三台存了 x=1。它已提交，客户端也收到了回复。</translation>
     </message>
     <message>
         <source>What if the leader commits an entry and crashes before it tells the followers?</source>
         <translation>领导者提交了条目，还没通知跟随者就崩溃了，会怎样？</translation>
-    </message>
-    <message>
-        <source>The entry is safe. It is on a majority, so only a server that has it can be elected (§5.4.1). The new leader does not know that it was committed, and commits it again together with the first entry of its own term (§5.4.2).</source>
-        <translation>该条目是安全的。它在多数派上，所以只有持有它的服务器才能当选（§5.4.1）。新领导者不知道它已提交，会在提交自己任期的第一个条目时把它一并提交（§5.4.2）。</translation>
     </message>
     <message>
         <source>Only S1 knew that x=1 was committed. The new leader has committed it with its no-op.</source>
@@ -5493,14 +5413,6 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
         <translation>点击“故障”，再点击“时间参数”，把选举超时设为 1000 到 2000 ms。然后点击顶部的输入框，输入 x=9，再按 {key:Return}。</translation>
     </message>
     <message>
-        <source>The election timer of S3 has expired. S3 becomes a candidate: it starts term 1, votes for itself, and asks the other servers for their votes. The diamonds are these requests, called RequestVote.
-
-Terms are numbered periods of time. Each term begins with an election.</source>
-        <translation>S3 的选举计时器到期，S3 成为候选者：进入任期 1，先投自己一票，再向其他服务器请求投票。图中的菱形就是这些请求，叫作 RequestVote。
-
-任期是带编号的时间段，每个任期都从一次选举开始。</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>候选者</translation>
     </message>
@@ -5601,10 +5513,6 @@ The rule “One vote per term” prevents this.</source>
         <translation>S4 和 S5 启动并获得日志。S3 追加联合配置。</translation>
     </message>
     <message>
-        <source>C1 has read the balance again, and its card shows the answer. An acknowledged write is on a majority, so every new leader has it.</source>
-        <translation>C1 再次读取了余额，结果显示在它的卡片上。已确认的写入存储在多数成员上，所以每个新领导者都有它。</translation>
-    </message>
-    <message>
         <source>S3 catches up, and no further election follows.</source>
         <translation>S3 追上进度，此后不再有选举。</translation>
     </message>
@@ -5665,28 +5573,8 @@ The entry “two” was on a majority of the servers and is now deleted. If S1 h
 “two”曾经复制到多数派，现在却被删除了。假如 S1 当时提交了它，就会丢失一条已确认的命令。</translation>
     </message>
     <message>
-        <source>S3 has two of three votes, its own and that of S2. The outline shows that majority. So S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown.
-
-No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
-        <translation>S3 拿到了三票中的两票：自己的一票，加上S2 的一票。轮廓表示这个多数派。于是 S3 成为任期 1 的领导者。领导者用任期的颜色填满，并戴着王冠。
-
-本任期不会再有别的服务器当选：任意两个多数派必有交集，而交集中的服务器已经投过票了。</translation>
-    </message>
-    <message>
         <source>The old leader resumes next. What is its role before it reads any message?</source>
         <translation>接下来旧领导者会恢复运行。在读到任何消息之前，它是什么角色？</translation>
-    </message>
-    <message>
-        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands. Entry 1, the no-op, is an empty entry with which the leader began its term.
-
-Follow the capsule with the text x=3.</source>
-        <translation>集群已有领导者。客户端 C1 想写入一条命令：x=3。只有领导者接受命令。条目 1 是 no-op，即领导者在任期开始时追加的空条目。
-
-请跟踪写着 x=3 的胶囊。</translation>
-    </message>
-    <message>
-        <source>Each server writes the entry to its disk and then replies. The leader counts the copies. It needs its own copy and two more: three of five, a majority.</source>
-        <translation>每台服务器先把条目落盘，再回复。领导者统计副本数。它需要自己的一份，再加两份：五份里有三份，就是多数派。</translation>
     </message>
     <message>
         <source>Now all bars are past entry 2, and every server has applied it: x is 3 everywhere. All servers apply the same commands in the same order, so all reach the same values.</source>
@@ -5891,10 +5779,6 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
 在模型里，S1 的每次持久化都停顿同样长的时间。真实的磁盘只是偶尔停顿。
 
 来源：https://github.com/etcd-io/etcd/issues/7970 ，以及 issue 13587。</translation>
-    </message>
-    <message>
-        <source>S0 leads term 1. Since then the test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority: the entry is committed, and must never be lost.</source>
-        <translation>S0 是任期 1 的领导者。此后测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数：该条目已提交，绝不能丢失。</translation>
     </message>
     <message>
         <source>There is a new leader in a new term. Its log has both commands.
@@ -6131,6 +6015,126 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>All three servers have read their term, vote and log from disk. Next, they elect a leader again, and the client sends one more command.</source>
         <translation>三台服务器都已从磁盘读取各自的任期、投票和日志。接下来，它们再次选出领导者，客户端再发送一条命令。</translation>
+    </message>
+    <message>
+        <source>When the leader knows that a majority has stored it, and it is of the leader&apos;s own term. This also commits all earlier entries (§5.3). The leader then applies the entry and replies to the client, without waiting for the other servers.</source>
+        <translation>当领导者得知多数派已存储该条目，而且它属于领导者自己的任期时。这同时也提交了之前的所有条目（§5.3）。随后领导者应用该条目并回复客户端，不必等待其余的服务器。</translation>
+    </message>
+    <message>
+        <source>The entry is safe. It is committed, so only a server that has it can be elected (§5.4.1). The new leader does not know that it was committed, and commits it again together with the first entry of its own term (§5.4.2).</source>
+        <translation>该条目是安全的。它已提交，所以只有持有它的服务器才能当选（§5.4.1）。新领导者不知道它已提交，会在提交自己任期的第一个条目时把它一并提交（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>Three servers store the same list of commands, so that no command is lost if one server fails. For this they need a leader, which they elect themselves.
+
+Each server is a follower, and waits for a message from a leader. The ring around it is its election timer. It starts with a random election timeout.
+
+Press Next and watch the timers run down.</source>
+        <translation>三台服务器维护同一份命令列表，这样即使一台出故障，命令也不会丢。为此它们要自己选出一个领导者。
+
+每台服务器都是跟随者，在等领导者的消息。外面的圆环是选举计时器，超时时间是随机的。
+
+按“下一页”，看计时器走完。</translation>
+    </message>
+    <message>
+        <source>The election timer of S3 has expired. S3 becomes a candidate: it starts term 1, votes for itself, and asks the other servers for their votes. The diamonds are these requests, called RequestVote. The dots in S3 count the votes that it has: so far only its own.
+
+Terms are numbered periods of time. Each term begins with an election.</source>
+        <translation>S3 的选举计时器到期，S3 成为候选者：进入任期 1，先投自己一票，再向其他服务器请求投票。图中的菱形就是这些请求，叫作 RequestVote。S3 里的圆点统计它得到的票：目前只有自己的一票。
+
+任期是带编号的时间段，每个任期都从一次选举开始。</translation>
+    </message>
+    <message>
+        <source>S3 has two of three votes, its own and that of S2. The outline shows that majority. So S3 becomes the leader of term 1. The leader is filled with the colour of its term and has a crown. It announces its win with short messages, called heartbeats. They are the pentagons.
+
+No other server can win this term: two majorities always share at least one server, and that server has already voted.</source>
+        <translation>S3 拿到了三票中的两票：自己的一票，加上S2 的一票。轮廓表示这个多数派。于是 S3 成为任期 1 的领导者。领导者用任期的颜色填满，并戴着王冠。它用叫作心跳的短消息宣布当选，也就是图中的五边形。
+
+本任期不会再有别的服务器当选：任意两个多数派必有交集，而交集中的服务器已经投过票了。</translation>
+    </message>
+    <message>
+        <source>The heartbeats restart the election timers of the other servers, so they stay followers.
+
+Now let a timer expire all the same.</source>
+        <translation>心跳会重置其他服务器的选举计时器，所以它们一直是跟随者。
+
+现在我们偏要让一个计时器到期。</translation>
+    </message>
+    <message>
+        <source>The higher term is enough. S3 does not check whether the election was needed.</source>
+        <translation>任期更高就够了。S3 不会检查这次选举是否必要。</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
+
+Each row is the log of one server, a list of entries. Entry 1, the no-op, is empty: a new leader appends it to finish the work of earlier leaders. A tick marks each copy that the leader knows of.</source>
+        <translation>集群已有领导者。客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
+
+每一行是一台服务器的日志，由条目组成。条目 1 是空的，叫作 no-op：新领导者追加它，以完成前任留下的工作。对勾标出领导者已知的副本。</translation>
+    </message>
+    <message>
+        <source>The leader has appended the command to its log, the row with the crown, as entry 2. The small digit in the entry is the leader&apos;s term. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
+
+So the client gets no reply yet. First the leader sends the entry to all other servers.</source>
+        <translation>领导者把命令追加到自己的日志（带王冠的那一行），成为条目 2。条目里的小数字是领导者的任期。虚线框表示“未提交”：这台服务器此时出故障，条目就可能丢失。
+
+所以还不能回复客户端。领导者先把条目发给其他所有服务器。</translation>
+    </message>
+    <message>
+        <source>Each server writes the entry to its disk and then replies. The leader counts the copies: each reply adds a tick. It needs its own copy and two more: three of five, a majority.</source>
+        <translation>每台服务器先把条目落盘，再回复。领导者统计副本数：每个回复添一个对勾。它需要自己的一份，再加两份：五份里有三份，就是多数派。</translation>
+    </message>
+    <message>
+        <source>The leader knows that a majority has the entry, and the entry is of its own term. So it is committed. The entry is solid now, and is safe even if any two servers fail.
+
+The shape shows the three servers that the leader has counted. The other two have x=3 too, but their replies are still on the way.
+
+The leader applies the command: its value of x is 3. It also writes the entry to leader_logs.db, below the logs.</source>
+        <translation>领导者得知多数派已有该条目，而且条目属于它自己的任期，因此提交。现在条目是实心的，即使任意两台服务器出故障也不会丢。
+
+色块表示领导者统计到的三台服务器。另外两台也有 x=3，只是回复还在路上。
+
+领导者应用这条命令，它的 x 变成 3，并把条目写入日志下方的 leader_logs.db。</translation>
+    </message>
+    <message>
+        <source>Every command takes the same steps: the leader appends it in its own term, a majority confirms it, the leader commits it, and the client gets its reply.</source>
+        <translation>每条命令的流程都一样：领导者在自己的任期内追加，多数派确认，领导者提交，客户端收到回复。</translation>
+    </message>
+    <message>
+        <source>The client received no reply from S2, so it tried a server on the other side. There, the new leader has committed x=2 with three of five servers.</source>
+        <translation>客户端等不到 S2 的回复，就改发给另一侧的服务器。那一侧的新领导者凭五台中的三台提交了 x=2。</translation>
+    </message>
+    <message>
+        <source>In the third lesson, a leader committed an entry of its own term once a majority had confirmed it. Why does the term matter? Figure 8 of the Raft paper shows it, with three crashes.
+
+S1 is the leader of term 2. Its entry “two” is stored on S1 and S2 only.</source>
+        <translation>在第 3 课里，领导者在多数派确认之后，提交了一个本任期的条目。任期为什么重要？Raft 论文的图 8 用三次崩溃演示了原因。
+
+S1 是任期 2 的领导者，它的条目“two”只复制到了 S1 和 S2。</translation>
+    </message>
+    <message>
+        <source>The entry is of an earlier term, so a majority is not enough.</source>
+        <translation>该条目属于较早的任期，所以光有多数派还不够。</translation>
+    </message>
+    <message>
+        <source>A majority has confirmed an entry of the leader&apos;s term 5, so all three entries are committed.
+
+Normally a new leader does not wait for a client. It appends an empty entry of its own term first: the no-op that you have seen in other lessons.</source>
+        <translation>多数派已确认领导者本任期（任期 5）的一个条目，所以三个条目都提交了。
+
+新领导者通常不等客户端，一当选就追加一个本任期的空条目，也就是你在其他课里见过的 no-op。</translation>
+    </message>
+    <message>
+        <source>C1 has read the balance again, and its card shows the answer. An acknowledged write is committed, so every new leader has it.</source>
+        <translation>C1 再次读取了余额，结果显示在它的卡片上。已确认的写入都已提交，所以每个新领导者都有它。</translation>
+    </message>
+    <message>
+        <source>S0 leads term 1. Since then the test drops all messages to S2, which the recording does not show. So “pay 5” is on S0 and S1 only. That is a majority, and the entry is of term 1. S0 has committed it, so it must never be lost.</source>
+        <translation>S0 是任期 1 的领导者。此后测试丢弃了所有发往 S2 的消息，这在记录中看不到。所以“pay 5”只在 S0 和 S1 上。这已是多数派，而且条目属于任期 1。S0 已提交它，所以它绝不能丢失。</translation>
+    </message>
+    <message>
+        <source>A majority has confirmed this entry of the leader&apos;s own term, so it is committed. The leader has written it to leader_logs.db.</source>
+        <translation>多数派已确认这个属于领导者本任期的条目，所以它已提交。领导者已把它写入 leader_logs.db。</translation>
     </message>
 </context>
 <context>
@@ -6427,6 +6431,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Usual: %1 of %2 other runs took about as long.</source>
         <translation>正常：其他 %2 次运行中有 %1 次用时相近。</translation>
+    </message>
+    <message>
+        <source>In your run, slow saves held up the election of term %1.</source>
+        <translation>在你的运行中，缓慢的持久化耽误了任期 %1 的选举。</translation>
     </message>
 </context>
 <context>
@@ -7214,10 +7222,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>A leader sends unconfirmed entries again.</source>
         <translation>领导者会重发未确认的条目。</translation>
-    </message>
-    <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
     </message>
     <message>
         <source>%1 lose a part of their state.</source>
@@ -8166,6 +8170,78 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>It ignores a redirect to %1, where it has timed out twice.</source>
         <translation>它不理会指向 %1 的重定向，因为在那里已经超时两次。</translation>
+    </message>
+    <message>
+        <source>The request is dropped.</source>
+        <translation>请求被丢弃。</translation>
+    </message>
+    <message>
+        <source>The client cannot know that.</source>
+        <translation>客户端无从得知。</translation>
+    </message>
+    <message>
+        <source>In term %1, %2 did not save in time.</source>
+        <translation>任期 %1 中，%2 没有及时完成持久化。</translation>
+    </message>
+    <message>
+        <source>%1 must save before it asks for votes.</source>
+        <translation>%1 必须先持久化，才能请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 must save before they ask for votes.</source>
+        <translation>%1 必须先持久化，才能请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it saved its own vote before its restart.</source>
+        <translation>%1 拒绝：它在重启前已把投给自己的票持久化。</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it saved its vote for %2 before its restart.</source>
+        <translation>%1 拒绝：它在重启前已把投给 %2 的票持久化。</translation>
+    </message>
+    <message>
+        <source>%1 must save its vote before sending it.</source>
+        <translation>%1 必须先把选票持久化，才能发出。</translation>
+    </message>
+    <message>
+        <source>%1 must save their votes before sending them.</source>
+        <translation>%1 必须先把选票持久化，才能发出。</translation>
+    </message>
+    <message>
+        <source>The vote of %1 was never sent.</source>
+        <translation>%1 的选票从未发出。</translation>
+    </message>
+    <message>
+        <source>The votes of %1 were never sent.</source>
+        <translation>%1 的选票从未发出。</translation>
+    </message>
+    <message>
+        <source>Its requests for votes were never sent.</source>
+        <translation>它的投票请求从未发出。</translation>
+    </message>
+    <message>
+        <source>Its vote for %1 was never sent.</source>
+        <translation>它投给 %1 的票从未发出。</translation>
+    </message>
+    <message>
+        <source>%1 leads, but %2 is blocked by its save.</source>
+        <translation>%1 是领导者，但 %2 正被持久化阻塞。</translation>
+    </message>
+    <message>
+        <source>%1 leads, but %2 are blocked by their saves.</source>
+        <translation>%1 是领导者，但 %2 正被持久化阻塞。</translation>
+    </message>
+    <message>
+        <source>So %1 learns that %2, of an older term, is committed too.</source>
+        <translation>%1 由此得知，较早任期的 %2 也已提交。</translation>
+    </message>
+    <message>
+        <source>%1 learns that it is removed from the voters.</source>
+        <translation>%1 得知自己已被移出投票者。</translation>
+    </message>
+    <message>
+        <source>%1 learn that they are removed from the voters.</source>
+        <translation>%1 得知自己已被移出投票者。</translation>
     </message>
 </context>
 <context>
