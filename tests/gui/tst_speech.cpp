@@ -172,7 +172,7 @@ private Q_SLOTS:
     {
         QVERIFY(open(8, 2) && skipsTo(3));
         QCOMPARE(m_user->textOf("predictionCaption"), QStringLiteral("The previous answer"));
-        QVERIFY(m_user->textOf("predictionReason").startsWith(u"No. This is"));
+        QVERIFY(m_user->textOf("predictionReason").startsWith(u"No. The entry is"));
     }
 
 protected:

@@ -35,7 +35,7 @@ const std::vector<PageClaim> kPageClaims{
     {2, "The hollow ones are the replies", "not inflight 0 type=AppendEntriesReply"},
     {2, "still paused and still shows its crown", "leaders 2; leader currentTerm=2; leader@1 paused=on"},
     {2, "became a follower", "leaders 1; leader currentTerm=2"},
-    {3, "The cluster has a leader", "leaders 1"},
+    {3, "Only the leader accepts commands", "leaders 1"},
     {3, "as entry 2", ">Entry 2, x=3, is on 1 of 5 servers; client C1 pending"},
     {3, "The leader counts the copies", "leader commitIndex=1; not inflight 0 type=AppendEntriesReply"},
     {3, "The entry is solid now", ">All its entries are committed; applied leader 2 \"put x 3\"; ledger 2 \"put x 3\"; S2 last=1.2; S5 last=1.2; S1 match.S2=1 match.S3=2 match.S4=2 match.S5=1"},
