@@ -6065,10 +6065,10 @@ Now let a timer expire all the same.</source>
         <translation>任期更高就够了。S3 不会检查这次选举是否必要。</translation>
     </message>
     <message>
-        <source>The cluster has a leader. The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
+        <source>The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
 
-Each row is the log of one server, a list of entries. Entry 1, the no-op, is empty: a new leader appends it to finish the work of earlier leaders. A tick marks each copy that the leader knows of.</source>
-        <translation>集群已有领导者。客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
+Each row is one server&apos;s log. Entry 1, the no-op, is empty: a new leader appends it to finish the work of earlier leaders. Ticks mark the copies that it knows of.</source>
+        <translation>客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
 
 每一行是一台服务器的日志，由条目组成。条目 1 是空的，叫作 no-op：新领导者追加它，以完成前任留下的工作。对勾标出领导者已知的副本。</translation>
     </message>
@@ -16375,6 +16375,10 @@ Double-click: continue this branch</source>
         <source>To judge a change, select its branch and compare it.</source>
         <translation>要评判一项修改，请选中它的分支并进行比较。</translation>
     </message>
+    <message>
+        <source>Long press on a branch: switch, compare or delete.</source>
+        <translation>长按分支：切换、比较或删除。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::BrokenRulesBar</name>
@@ -18491,6 +18495,10 @@ Double-click: continue this branch</source>
     <message>
         <source>{key:PgDown}: next. {key:PgUp}: back. {ToBeginning}: to the beginning. Esc: end the presentation.</source>
         <translation>{key:PgDown}：下一步。{key:PgUp}：返回。{ToBeginning}：回到开头。Esc：结束演示。</translation>
+    </message>
+    <message>
+        <source>To end the presentation, choose More &gt; Present to a class.</source>
+        <translation>如需结束演示，请选择“更多 &gt; 课堂演示”。</translation>
     </message>
 </context>
 <context>

@@ -290,14 +290,17 @@ void MainWindow::makeLook()
         m_ui->canvas->setPresenting(isOn);
         if (shown().past)
             showAtCursor(m_session->live());
-        if (isOn)
-            m_messages->tell(
-                MessageBar::Tone::Offer,
-                withKeys(
+        if (!isOn)
+            return m_messages->withdrawOffer();
+        if (m_ui->menuBar->hasFocus()) // Qt would pass the focus to a tab when the bar is hidden.
+            focusStage();
+        m_messages->tell(
+            MessageBar::Tone::Offer,
+            isTouchInUse()
+                ? tr("To end the presentation, choose More > Present to a class.")
+                : withKeys(
                     tr("{key:PgDown}: next. {key:PgUp}: back. {ToBeginning}: to the beginning. "
                        "Esc: end the presentation.")));
-        else
-            m_messages->withdrawOffer();
     });
     connect(&on(CommandId::FullScreen), &QAction::toggled, this, [this](bool full) {
         setWindowState(full ? windowState() | Qt::WindowFullScreen

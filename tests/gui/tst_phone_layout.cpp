@@ -21,6 +21,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTranslator>
+#include <QTreeView>
 
 #include <memory>
 #include <optional>
@@ -161,6 +162,37 @@ private Q_SLOTS:
         const Panel *network = m_window->side().panel(CommandId::ShowNetwork);
         QVERIFY(settleLayouts());
         QVERIFY(isInFullSight(*network->findChild<QWidget *>(QStringLiteral("latencyMinBox"))));
+    }
+
+    void branchesShowsTwoRows_data() { addPhones(); }
+    void branchesShowsTwoRows()
+    {
+        openPhone();
+        commitSomeEntries();
+        m_window->commands()[CommandId::ToBeginning]->trigger();
+        m_window->session().act(act::Crash{NodeId{0}});
+        QTRY_COMPARE(m_window->shown().branches->all.size(), std::size_t{2});
+        m_window->side().choose(CommandId::ShowBranches);
+        part("branchBar")->hide();
+        const auto *tree = qobject_cast<QTreeView *>(part("branchesTree"));
+        QTRY_COMPARE(tree->model()->rowCount(tree->model()->index(0, 0)), 1);
+        check(*m_window, QStringLiteral("two branches"));
+        QCOMPARE(tree->verticalScrollBar()->maximum(), 0);
+        QVERIFY2(m_faults.isEmpty(), qPrintable(m_faults.join(u'\n')));
+    }
+
+    /// A presentation has no menu bar, and a phone has no keys.
+    void aFingerCanEndEachPresentation()
+    {
+        openOn(QStringLiteral("390x720"), true);
+        QAction *present = m_window->commands()[CommandId::Present];
+        for (int time = 0; time < 2; ++time) {
+            m_window->menuBar()->setFocus();
+            present->trigger();
+            QCOMPARE(m_window->focusWidget(), part("canvas"));
+            QVERIFY(part("menuMore")->actions().contains(present));
+            present->trigger();
+        }
     }
 
     void eachDialogFits_data() { addPhones(); }

@@ -1,7 +1,9 @@
 #include "gui/panels/branches_panel.h"
 
+#include "gui/base/keyboard.h"
 #include "gui/panels/branches_model.h"
 #include "gui/panels/comparison_view.h"
+#include "gui/widgets/cramped.h"
 #include "gui/widgets/row_delegate.h"
 #include "gui/widgets/set_up.h"
 
@@ -200,7 +202,7 @@ void BranchesPanel::fitIndentation()
 /// A flat panel puts the hint and the buttons in a row as far as they fit, so the list keeps its room.
 void BranchesPanel::arrangeFoot()
 {
-    const bool isFlat = width() > 2 * height();
+    const bool isFlat = width() > 2 * height() || isCramped(*this);
     m_buttons->setContentsMargins(8, 0, 8, isFlat ? 2 : 8);
     m_buttons->setDirection(QBoxLayout::LeftToRight);
     const int spare = width() - m_buttons->sizeHint().width();
@@ -210,7 +212,9 @@ void BranchesPanel::arrangeFoot()
     m_foot->setDirection(isRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_hint->setText(hintText(isFlat));
     m_hint->setWordWrap(!isRow);
-    m_hint->setHidden(isRow && m_hint->sizeHint().width() > spare);
+    const int heightOfList = height() - m_hint->heightForWidth(width());
+    m_hint->setHidden(isRow ? m_hint->sizeHint().width() > spare
+                            : isFlat && heightOfList < 2 * fontMetrics().height());
     m_whatIf->setVisible(isFlat ? isRow : m_isWhatIf);
 }
 
@@ -219,6 +223,8 @@ QString BranchesPanel::hintText(bool isBrief) const
     if (!m_branches || m_branches->all.size() == 1)
         return tr("To start a branch, go back in the timeline and act there, for example "
                   "crash a server. The original run stays as a branch of its own.");
+    if (isTouchInUse())
+        return tr("Long press on a branch: switch, compare or delete.");
     const QString advice = tr("To judge a change, select its branch and compare it.");
     return isBrief ? advice : advice + u' ' + tr("Double-click a branch to continue it.");
 }

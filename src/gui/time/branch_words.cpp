@@ -3,7 +3,7 @@
 #include "explain/action_words.h"
 #include "gui/base/words.h"
 #include "picture/paragraph.h"
-#include "servers/cluster/cluster_options.h"
+#include "session/backend/run_source.h"
 
 #include <QCoreApplication>
 #include <QDir>

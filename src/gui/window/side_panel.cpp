@@ -111,7 +111,8 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     // In presentation mode, add the Present command to the More menu. The menu bar is hidden then,
     // and users without a keyboard need a way to leave that mode.
     QAction *present = (*commands)[Present];
-    connect(present, &QAction::toggled, m_moreMenu, [this, present](bool isOn) {
+    // The menu cannot be the context, since removeAction() disconnects the action from it.
+    connect(present, &QAction::toggled, this, [this, present](bool isOn) {
         isOn ? m_moreMenu->addAction(present) : m_moreMenu->removeAction(present);
     });
     m_moreTab->setObjectName(QStringLiteral("moreTab"));
@@ -289,11 +290,14 @@ void SidePanel::setStartCard(QWidget *card)
 QSize SidePanel::sizeHint() const
 {
     constexpr int kStartCardEms = 12;
+    constexpr int kBranchesEms = 13;
     constexpr int kPanelEms = 21;
     int ems = kPanelEms;
     // The user reads events and lessons while watching the stage, so they leave it its room.
     if (m_shownPanel == CommandId::ShowFeed || m_shownPanel == CommandId::ShowLessons)
         ems = m_startCard != nullptr && m_startCard->isVisibleTo(this) ? kStartCardEms : 0;
+    else if (m_shownPanel == CommandId::ShowBranches) // It is used together with the timeline.
+        ems = kBranchesEms;
     return {m_faultSubTabs->sizeHint().width(), ems * fontInfo().pixelSize()};
 }
 
