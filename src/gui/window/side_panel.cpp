@@ -282,9 +282,9 @@ void SidePanel::resizeEvent(QResizeEvent *event)
 
 void SidePanel::setStartCard(QWidget *card)
 {
-    constexpr int kStretch = 100; // The card gets its height before the list does.
+    constexpr int kCardStretch = 100; // The card gets its height before the list does.
     m_startCard = card;
-    static_cast<QBoxLayout *>(m_eventsPanel->layout())->insertWidget(0, card, kStretch);
+    static_cast<QBoxLayout *>(m_eventsPanel->layout())->insertWidget(0, card, kCardStretch);
 }
 
 QSize SidePanel::sizeHint() const
