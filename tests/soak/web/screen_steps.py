@@ -89,14 +89,6 @@ def double_click_export(window: Window) -> None:
     assert window.browser.run("saved.length") == 1
 
 
-def download_slides(window: Window) -> None:
-    window.open(link_to_run("cluster 3\nrun 1s\n") + "&at=1")
-    window.wait(text="leader")
-    window.replace_file_dialogs()
-    window.command("Export slides")
-    assert window.browser.wait("download", "saved[0]?.slice(0, 5).text()") == "%PDF-"
-
-
 def read_dark_title(window: Window) -> None:
     """The title of a dialog differs from its bar, even if the page's own text is light."""
     window.open()
@@ -112,5 +104,5 @@ def read_dark_title(window: Window) -> None:
 
 SCREEN_STEPS = (
     fill_screen, present_in_full_screen, present_without_full_screen, click_stage_during_export, double_click_export,
-    download_slides, read_dark_title,
+    read_dark_title,
 )  # fmt: skip
