@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """`run` and `situation` do what was meant, or fail. Usage: refusals.py FLOTILLA_CLI."""
 
+import os
+import shutil
 import subprocess
 import unittest
 from pathlib import Path
@@ -47,6 +49,33 @@ class Scenarios(InFolder):
             self.assertEqual(done.returncode, 2)
             self.assertRegex(done.stderr, place + ".*save it as UTF-8")
             self.assertEqual(played(HEADING + text, encoding=encoding).returncode, 0)
+
+
+class UsedFolders(InFolder):
+    PRESETS = "cluster 3\npreset S1 log=1,1\npreset S2 log=1\nexpect S1 log=1,1\n"
+
+    def test_presets_get_advice_that_works(self) -> None:
+        self.assertEqual(played(self.PRESETS, "--data", "whole").returncode, 0)
+        os.mkdir("killed")  # A start that is killed after its first server leaves these files.
+        for file in Path("whole").glob("node-S1.db*"):
+            shutil.copy(file, "killed")
+        for folder in "whole", "killed":
+            before = Path(folder, "node-S1.db").read_bytes()
+            done = played(self.PRESETS, "--data", folder)
+            self.assertEqual(done.returncode, 2)
+            self.assertNotIn("--resume", done.stderr)
+            self.assertRegex(done.stderr, f"{folder} is not empty.*preset.*name a new or empty folder")
+            self.assertIn("leave out --resume and name a new or empty folder",
+                          played(self.PRESETS, "--data", folder, "--resume").stderr)
+            self.assertEqual(Path(folder, "node-S1.db").read_bytes(), before)
+
+    def test_resume_is_advised_only_for_a_folder_with_a_run(self) -> None:
+        os.mkdir("notes")
+        Path("notes/essay.txt").write_text("mine")
+        self.assertIn("(it has essay.txt); name a new or empty folder", played("cluster 3\n", "--data", "notes").stderr)
+        played("cluster 3\nrun 1s\n", "--data", "d")
+        self.assertIn("add --resume", played("cluster 3\n", "--data", "d").stderr)
+        self.assertEqual(played("cluster 3\n", "--data", "d", "--resume").returncode, 0)
 
 
 class Tables(InFolder):

@@ -121,11 +121,14 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
             return fileError(QStringLiteral("%1 of the folder %2 is only in iCloud; choose "
                                             "\"Download Now\" for the folder in the Finder")
                                  .arg(file, name));
-    if (!resume && !there.isEmpty())
-        return inputError(QStringLiteral("the folder %1 is not empty (it has %2); add --resume to "
-                                         "continue its run, or name a new or empty folder")
-                              .arg(name, there.first()));
-    return folder;
+    if (resume || there.isEmpty())
+        return folder;
+    const RunDirectory &directory = folder->m_directory;
+    const bool hasRun = directory.wasRecorded() || !directory.serversWithFiles().empty();
+    return inputError(
+        QStringLiteral("the folder %1 is not empty (it has %2); %3name a new or empty folder")
+            .arg(name, there.first(),
+                 hasRun ? QStringLiteral("add --resume to continue its run, or ") : QString()));
 }
 
 Result<Done> DataFolder::lock(const QString &name)

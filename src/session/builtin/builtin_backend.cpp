@@ -23,7 +23,8 @@ Result<std::unique_ptr<Backend>> BuiltInBackend::make(const RunSource &source)
     if (const Script *script = source.script();
         script && script->hasPresets && source.options.resume && !source.isInteractive)
         return Error{"--resume uses the state in the data folder, so the scenario must not have "
-                     "preset lines; remove them, or leave out --resume",
+                     "preset lines; remove them, or leave out --resume and name a new or empty "
+                     "folder",
                      Fault::BadInput};
     return {std::make_unique<BuiltInBackend>(source)};
 }

@@ -1,5 +1,6 @@
 #include "session/builtin/builtin_backend.h"
 
+#include "formats/files/held_files.h"
 #include "servers/cluster/cluster.h"
 #include "servers/data_folder/data_folder.h"
 #include "servers/sqlite/ledger_file.h"
@@ -54,6 +55,14 @@ Result<Done> BuiltInBackend::openFolder(bool mayHaveRun)
     if (options.simulated ? options.dataFolder.isEmpty() : !options.stores)
         return Done{};
     auto folder = DataFolder::open(options.dataFolder, mayHaveRun);
+    // The only bad input is a folder that is not empty. That error may advise --resume, which
+    // refuses presets.
+    if (const Script *script = m_source.script();
+        !folder && folder.error().fault == Fault::BadInput && script && script->hasPresets)
+        return inputError(
+            QStringLiteral("the folder %1 is not empty, and a scenario with preset "
+                           "lines always begins a new run; name a new or empty folder")
+                .arg(QDir::toNativeSeparators(options.dataFolder)));
     if (!folder)
         return folder.error();
     m_folder = *std::move(folder);
