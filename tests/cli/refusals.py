@@ -1,9 +1,12 @@
 #!/usr/bin/env python3
-"""`run` and `situation` do what was meant, or fail. Usage: refusals.py FLOTILLA_CLI."""
+"""`run`, `client` and `situation` do what was meant, or fail. Usage: refusals.py FLOTILLA_CLI."""
 
+import contextlib
 import os
 import shutil
+import socket
 import subprocess
+import threading
 import unittest
 from pathlib import Path
 
@@ -76,6 +79,43 @@ class UsedFolders(InFolder):
         played("cluster 3\nrun 1s\n", "--data", "d")
         self.assertIn("add --resume", played("cluster 3\n", "--data", "d").stderr)
         self.assertEqual(played("cluster 3\n", "--data", "d", "--resume").returncode, 0)
+
+
+def listening_ports(process: int) -> set[int]:
+    """Returns the TCP ports at which the process listens."""
+    own = set()
+    for descriptor in Path(f"/proc/{process}/fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):
+            own.add(os.readlink(descriptor))
+    rows = [line.split() for line in Path(f"/proc/{process}/net/tcp").read_text().splitlines()[1:]]
+    return {int(row[1][-4:], 16) for row in rows if row[3] == "0A" and f"socket:[{row[9]}]" in own}
+
+
+class WrongPorts(InFolder):
+    def refusal_at(self, port: int) -> str:
+        done = call("client", str(port), "hello")
+        self.assertEqual(done.returncode, 4)
+        self.assertNotIn("endpoint", done.stderr)
+        self.assertRegex(done.stderr, f'127.0.0.1:{port}: .*the program at this port.*"takes clients at"')
+        return done.stderr
+
+    @unittest.skipUnless(Path("/proc/self/net/tcp").exists(), "needs the list of sockets in /proc")
+    def test_a_client_at_the_own_port_of_a_server_is_sent_to_the_right_one(self) -> None:
+        program, address = self.background("--nodes", "1")
+        own = listening_ports(program.pid) - {int(address.split(":")[1])}
+        self.assertIn("A server's own port", self.refusal_at(own.pop()))
+        self.assertEqual(call("client", address, "hello").returncode, 0)
+
+    def test_a_client_says_that_another_program_has_the_port(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as other:
+            def greet() -> None:
+                with other.accept()[0] as connection, contextlib.suppress(ConnectionError):
+                    connection.sendall(b"220 mail.example ESMTP\r\n")
+                    while connection.recv(4096):
+                        pass
+
+            threading.Thread(target=greet, daemon=True).start()
+            self.assertIn("because it does not use the Flotilla protocol", self.refusal_at(other.getsockname()[1]))
 
 
 class Tables(InFolder):

@@ -205,11 +205,13 @@ public:
                 << " was applied is unknown. ";
         if (m_client.lacksMajority())
             err << "No majority of the servers was up and connected. " << kMajorityAdvice;
-        else
+        else if (m_hasJoined)
             err << "Check that flotilla-cli serve is running with this port.";
-        if (!m_hasJoined)
-            err << " The ports on the window's stage are for servers only. To open ports for "
-                   "clients, search for \"Accept external clients\" in Help > Ask a question.";
+        else
+            err << "Check that flotilla-cli serve is running, and use a port from its lines "
+                   "\"takes clients at\". A server's own port, as on the window's stage, is for "
+                   "servers only. To open ports for clients in the window, search for \"Accept "
+                   "external clients\" in Help > Ask a question.";
         err << '\n';
         return 4;
     }

@@ -18,6 +18,14 @@ QString number(NodeId id)
     return QString::number(id.value);
 }
 
+/// Returns the words for the endpoint that was dialled. A new external client dials a port without
+/// knowing the server behind it.
+QString dialledPeerWords(NodeId peer)
+{
+    return peer == NodeId{} ? QStringLiteral("the program at this port")
+                            : QStringLiteral("endpoint ") + number(peer);
+}
+
 } // namespace
 
 PeerLink *PeerLink::dial(quint16 port, const Hello &mine, const Guard &guard, QObject *parent)
@@ -146,7 +154,7 @@ void PeerLink::takeDisconnection()
         breakOff(
             m_side == Side::Acceptor
                 ? tr("it ended before it had authenticated")
-                : QStringLiteral("endpoint %1 did not take the connection").arg(number(m_peer)));
+                : QStringLiteral("%1 did not take the connection").arg(dialledPeerWords(m_peer)));
     m_deaf = true;
     tellClosed();
 }
@@ -201,8 +209,8 @@ QByteArrayView PeerLink::takeHandshake(QByteArrayView bytes)
         const QString why = QString::fromStdString(used.error().message);
         breakOff(m_side == Side::Acceptor
                      ? why
-                     : QStringLiteral("the connection to endpoint %1 was closed, for %2")
-                           .arg(number(m_peer), why));
+                     : QStringLiteral("the connection to %1 was closed, because %2")
+                           .arg(dialledPeerWords(m_peer), why));
         return {};
     }
     if (m_handshake->isDone())
