@@ -27,6 +27,27 @@ QByteArray withHeading(const QByteArray &lines)
     return QByteArray(kRecordHeading.data()) + '\n' + lines;
 }
 
+#ifdef Q_OS_LINUX
+/// Returns the sorted names of the files in `folder` on which this process has a lock. Closing any
+/// descriptor of a file releases all its POSIX locks. Their number would say less, because it also
+/// changes with each transaction. /proc/locks can repeat or skip lines while other programs lock.
+QStringList filesLockedIn(const QString &folder)
+{
+    QStringList names;
+    const QDir descriptors(QStringLiteral("/proc/self/fdinfo"));
+    for (const QString &number : descriptors.entryList(QDir::Files)) {
+        if (!bytesOfFile(descriptors.filePath(number)).contains("\nlock:"))
+            continue;
+        const QFileInfo file(QFile::symLinkTarget(QStringLiteral("/proc/self/fd/") + number));
+        if (file.dir() == QDir(folder))
+            names << file.fileName();
+    }
+    names.sort();
+    names.removeDuplicates();
+    return names;
+}
+#endif
+
 QString savedRunOf(std::uint32_t seed)
 {
     QRandomGenerator dice(seed);
@@ -170,19 +191,16 @@ private Q_SLOTS:
         m_user->playFor(Duration::millis(500));
         const QString database = m_user->live().dataFolder + QStringLiteral("/node-S2.db");
         QVERIFY(QFile::link(database, m_user->path(QStringLiteral("link.flotilla"))));
-        const auto ownLocks = [] {
-            return bytesOfFile(QStringLiteral("/proc/locks"))
-                .count(' ' + QByteArray::number(QCoreApplication::applicationPid()) + ' ');
-        };
-        const auto locks = ownLocks();
-        QVERIFY(locks > 0);
+        const QStringList locked = filesLockedIn(m_user->live().dataFolder);
+        QVERIFY(locked.contains(u"node-S2.db"));
+        QVERIFY(locked.contains(u"node-S2.db-shm"));
         for (const QString &file : {database, database + QStringLiteral("-shm"),
                                     m_user->path(QStringLiteral("link.flotilla"))}) {
             Q_EMIT m_user->window().opener().fileNamed(file);
             QVERIFY2(notice().contains(u"an SQLite database"), qPrintable(notice()));
             QVERIFY(!practice::Assignment::load(file));
             QVERIFY(!(SavedRunFile{QStringLiteral("cluster 3\n"), {}}.save(file, true)));
-            QCOMPARE(ownLocks(), locks);
+            QCOMPARE(filesLockedIn(m_user->live().dataFolder), locked);
         }
     }
 #endif
