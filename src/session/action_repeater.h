@@ -106,8 +106,10 @@ private:
     std::vector<RecordedAction> m_actionsToRepeat;
     /// For each of m_actionsToRepeat, its index in the parent's recording.
     std::vector<std::size_t> m_actionIndexesInParent;
-    /// The moment numbers of the parent's actions, from the time of the first action to repeat up
-    /// to the parent's end. Moments that the parent's timeline no longer holds are missing.
+    /// The positions (Moment::number) of the parent's actions in the parent's timeline, oldest
+    /// first. The list begins at the time of the first action to repeat, or later if the timeline
+    /// has dropped those moments. It ends with the parent's last action, so it is indexed from the
+    /// end.
     std::vector<std::uint64_t> m_parentActionMoments;
     std::span<const RecordedAction> m_pendingActions;
     SameTimeEventCounter m_parentEventCounter;

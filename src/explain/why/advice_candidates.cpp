@@ -261,8 +261,9 @@ std::optional<AdviceGoal> preparationFor(const AdviceGoal &wanted, const Cluster
 Candidate untriedRepairsFor(const AdviceGoal &wanted, const ClusterView &view)
 {
     const ServerView *leader = connectedLeaderAmong(view.servers, view.links);
-    // Suggest nothing for goal::Lead: servers that cannot be simulated cannot be forced to start an
-    // election either, so no repair decides which of them leads.
+    // These repairs are for servers such as etcd's, whose election timers Flotilla cannot make
+    // expire. A repair can let them elect a leader, but cannot choose the winner. So there is no
+    // suggestion for goal::Lead, which asks for one particular server to lead.
     if (leader != nullptr || std::holds_alternative<goal::Lead>(wanted))
         return {};
     return CandidateFinder(wanted, view, {}).faultRepairs();

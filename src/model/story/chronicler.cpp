@@ -279,10 +279,10 @@ void Chronicler::uncaptionMinorFacts()
         addConcession(stepDown);
 }
 
-/// Adds a fact::Conceded for a candidate whose `stepDown` has lost its caption, so that the story
-/// still shows how the candidacy ends. The new fact is attached to the captioned fact in which that
-/// server stores, refuses or deletes entries, or gets a snapshot. Does nothing if there is no such
-/// fact, or if the message is forged.
+/// Keeps the end of a candidacy in the story after uncaptionMinorFacts() has removed the caption of
+/// the candidate's `stepDown`. Inserts a fact::Conceded behind the captioned fact of the same turn
+/// that tells how this server has handled the leader's entries or snapshot. Does nothing if there
+/// is no such fact, or if the message is forged.
 void Chronicler::addConcession(const StoryFact &stepDown)
 {
     const auto mainFact = std::ranges::find_if(m_turnFacts, [&](const StoryFact &one) {

@@ -267,9 +267,9 @@ Index Chronicler::recordDeletion(const ServerEventContext &change)
         from = from.previous();
     if (!old.has(from))
         return from;
-    // A sender that has all committed entries overwrites only uncommitted ones. The sender is known
-    // to have them all only if no entry of a later term is committed. Otherwise it is an outdated
-    // leader, and may overwrite a copy of a committed entry.
+    // A leader has every entry that was committed up to its own term (§5.4). So if no entry of a
+    // later term is committed, the entries that this sender overwrites were uncommitted. Otherwise
+    // the sender is an outdated leader, and may overwrite a copy of a committed entry.
     const bool senderHasAllCommits =
         assumptionsHold() && !m_turn.isForged
         && memory().firstIndexPastCommitsOf(change.after.currentTerm) > memory().committed;
