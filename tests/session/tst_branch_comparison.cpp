@@ -1,71 +1,15 @@
-#include "core/hash.h"
-#include "formats/scenario/parser.h"
-#include "formats/scenario/recording.h"
-#include "session/branch_comparison.h"
 #include "session/click_actions.h"
-#include "session/watched.h"
+#include "session/compared_run.h"
 
 #include <QTest>
 
 using namespace flotilla;
+using test::ComparedRun;
+using test::trialsOf;
 
 namespace {
 
-/// S3 is the first leader of this run.
-constexpr const char *kFiveServers = "cluster 5 seed=12\nclient C1\n";
-
-RunRecord recordOfLines(const QByteArray &lines)
-{
-    const auto script = parseScript(QStringLiteral("t"), lines);
-    if (!script)
-        qFatal("%s", script.error().message.c_str());
-    return *recordOf(*script);
-}
-
-/// A session on simulated servers, which begins at the end of the parent's scenario.
-struct ComparedRun : test::Watched {
-    QByteArray setUp;
-
-    explicit ComparedRun(const QByteArray &parentLines, QByteArray setUpLines = kFiveServers)
-        : setUp(std::move(setUpLines))
-    {
-        RunSource source{RecordedRun{recordOfLines(setUp + parentLines)}};
-        source.options.simulated = true;
-        session.open(source);
-    }
-    [[nodiscard]] const Engine &engine() const { return *session.backend()->engine(); }
-
-    /// Starts a branch at 500 ms with the actions of `lines`.
-    void branchWith(const QByteArray &lines)
-    {
-        const Instant at{500'000};
-        const Recording actions = recordOfLines(setUp + "at 500ms\n" + lines).actions;
-        session.branchAt({engine().timeline().lastUpTo(at), at}, actions[0].action);
-        for (std::size_t i = 1; i < actions.size(); ++i)
-            session.act(actions[i].action);
-    }
-    void repeat() { session.repeatLaterActions({engine().timeline().end() - 1, engine().now()}); }
-
-    [[nodiscard]] BranchComparisonPtr comparison()
-    {
-        BranchComparisonPtr prepared;
-        const QObject context;
-        QObject::connect(&session, &Session::comparisonPrepared, &context,
-                         [&](const BranchComparisonPtr &one) { prepared = one; });
-        session.prepareComparison(last.branches->current);
-        return prepared;
-    }
-};
-
 using Side = BranchComparison::Side;
-
-BranchTrials trialsOf(const BranchComparison &comparison, Side side, std::size_t count,
-                      std::size_t first = 0)
-{
-    BranchTrials trials;
-    comparison.play(side, first, count, trials);
-    return trials;
-}
 
 Duration medianWaitOf(const BranchComparison &comparison, Side side)
 {
@@ -87,30 +31,6 @@ FigureSamples samplesOf(std::initializer_list<std::tuple<int, int, bool>> groups
         for (int run = 0; run < runs; ++run)
             samples.add(Duration::millis(millis), isOpen);
     return samples;
-}
-
-/// Returns the lines of a run with two random outages, which begin after 500 ms.
-QByteArray randomOutages(std::uint64_t seed)
-{
-    const std::array<std::pair<const char *, const char *>, 6> faults{
-        {{"crash S%1", "restart S%1"},
-         {"pause S%1", "resume S%1"},
-         {"isolate S%1", "heal"},
-         {"disk S%1 delay=250ms blocking=on", "disk delay=0ms"},
-         {"disk delay=%1ms..90ms blocking=on", "disk delay=0ms"},
-         {"net loss=0.%1", "net loss=0"}}};
-    QString lines;
-    for (std::uint64_t outage = 0; outage < 2; ++outage) {
-        const auto &[fault, repair] = faults.at(hashOf(seed, outage, 1) % faults.size());
-        const std::uint64_t begin = 600 + outage * 900;
-        lines +=
-            QStringLiteral("at %1ms\n%2\ncall C1 put order 17\nat %3ms\n%4\n")
-                .arg(QString::number(begin), QLatin1StringView(fault),
-                     QString::number(begin + 100 + hashOf(seed, outage, 2) % 700),
-                     QLatin1StringView(repair))
-                .replace(QStringLiteral("%1"), QString::number(1 + hashOf(seed, outage, 3) % 5));
-    }
-    return lines.toUtf8() + "at 3500ms\n";
 }
 
 } // namespace
@@ -145,28 +65,6 @@ private Q_SLOTS:
         QCOMPARE(verdictOn(countsOf({{800, 150}, {200, 0}}), parent),
                  (FigureVerdict{Better, Worse}));
         QCOMPARE(verdictOn(countsOf({{800, 100}, {200, 900}}), parent), FigureVerdict());
-    }
-
-    /// FLOTILLA_SEQUENCES sets the number of generated runs.
-    void aBranchDoesNotDifferFromItself()
-    {
-        const int runs = std::max(2, qEnvironmentVariableIntValue("FLOTILLA_SEQUENCES"));
-        int alarms = 0;
-        for (int seed = 1; seed <= runs; ++seed) {
-            ComparedRun run(randomOutages(static_cast<std::uint64_t>(seed)));
-            run.branchWith(seed % 2 == 0 ? "set heartbeat=51ms" : "set checkQuorum=on");
-            run.repeat();
-            const BranchComparisonPtr comparison = run.comparison();
-            const BranchTrials one = trialsOf(*comparison, Side::Branch, kRerunCount);
-            const BranchTrials other =
-                trialsOf(*comparison, Side::Branch, kRerunCount, kRerunCount);
-            QVERIFY(one.longestWait.finished() != other.longestWait.finished());
-            if (verdictOn(one.longestWait, other.longestWait) != FigureVerdict()
-                || verdictOn(one.answeredCommands, other.answeredCommands) != FigureVerdict())
-                ++alarms;
-        }
-        qInfo("%d false alarms in %d runs", alarms, runs);
-        QVERIFY(alarms * 100 <= runs * 3);
     }
 
     /// The runs last from 0.5 to 2.51 s. A command needs four messages, or two on a single server.
