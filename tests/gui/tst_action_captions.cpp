@@ -57,7 +57,6 @@ private Q_SLOTS:
                 for (const Hit &selection : selections) {
                     m_user->window().selection().choose(selection);
                     if (!actsOnTheRun(spec) || !command(spec.command)->isEnabled()
-                        || spec.command == CommandId::AlignTimers // a leader is in its way
                         || (spec.menu == Menu::Cluster && selection != selections.back()))
                         continue;
                     tried.insert(spec.command);
@@ -67,7 +66,6 @@ private Q_SLOTS:
                 }
         }
         QVERIFY(m_user->arrivesAt(sound + QStringLiteral("crash S3\nrun 2ms\n"), Instant{502'000}));
-        tried.insert(CommandId::AlignTimers);
         tryOut(commandTable()[static_cast<std::size_t>(CommandId::AlignTimers)]);
         for (const CommandSpec &spec : commandTable())
             QVERIFY2(!actsOnTheRun(spec) || tried.contains(spec.command), spec.name);

@@ -368,11 +368,10 @@ private Q_SLOTS:
         desk.give(CommandId::NextStep);
         QCOMPARE(desk.view().inFlight.size(), 4U);
         desk.give(CommandId::AlignTimers);
-        QVERIFY(desk.notice().text().contains(u"first, and then cause the split vote"));
-        QCOMPARE(desk.link().live().acts, 0U);
-        desk.give(CommandId::CrashLeader);
+        QVERIFY(desk.view().leader() == nullptr);
+        desk.give(CommandId::UndoAct);
+        QVERIFY(desk.view().leader() != nullptr);
         desk.give(CommandId::AlignTimers);
-        QVERIFY(desk.window().commands()[CommandId::UndoAct]->text().contains(u"election timers"));
         desk.runTo(desk.view().now + Duration::seconds(1));
         const Timeline &run = desk.link().live().timeline;
         const auto first = run.next(*run.previous(run.end(), Mark::Act), Mark::Election);

@@ -123,8 +123,6 @@ private:
         m_user->window().selection().choose(
             move == GiveCommand && view.leader() != nullptr ? view.leader()->id : any);
         std::size_t next = m_user->live().actions->size();
-        if (move == AlignTimers)
-            m_user->command(CrashLeader);
         m_user->command(move);
         if (move == GiveCommand)
             m_user->command(CrashLeader);

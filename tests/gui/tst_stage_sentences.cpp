@@ -67,13 +67,6 @@ private Q_SLOTS:
     void aRefusalEndsWhenItIsObeyed()
     {
         m_user->playFor(Duration::seconds(1));
-        m_user->command(CommandId::AlignTimers);
-        QVERIFY(m_user->notice("messageBar").contains(u"first, and then"));
-        m_user->step();
-        QVERIFY(!m_user->notice("messageBar").isEmpty());
-        m_user->command(CommandId::CrashLeader);
-        QCOMPARE(m_user->notice("messageBar"), QString());
-
         const Timeline run = m_user->live().timeline;
         m_user->window().cursor().lookAt(run.moment(run.next(0, Mark::Election).value_or(0)).at);
         m_user->command(CommandId::AlignTimers);

@@ -8,6 +8,7 @@
 #include "gui/actions/sending.h"
 #include "gui/base/words.h"
 #include "model/check/broken_rules.h"
+#include "model/working_leader.h"
 #include "session/click_actions.h"
 
 #include <algorithm>
@@ -33,6 +34,20 @@ Match only(const ClusterView &view, std::uint32_t messageId)
         match.types = {typeName(*found->message)};
     }
     return match;
+}
+
+/// Returns the actions that cause a split vote. They first crash the working leader, if there is
+/// one, since its heartbeats would restart all election timers.
+Result<std::vector<Action>> splitVoteAfterCrash(const Snapshot &shown)
+{
+    ClusterView view = *shown.view;
+    const ServerView *leader = workingLeaderAmong(view.servers, view.links, shown.options);
+    if (leader != nullptr)
+        view.servers[leader->id.value].up = false;
+    auto actions = splitVoteActions(view, shown.options);
+    if (actions && leader != nullptr)
+        actions->insert(actions->begin(), act::Crash{leader->id});
+    return actions;
 }
 
 bool isCut(const ServerView &server, const ClusterView &view)
@@ -222,7 +237,7 @@ void Acts::connectCluster()
             act(furtherClient(m_session->shown()));
     });
     m_commands->when(CommandId::AlignTimers, this, [this] {
-        if (const auto actions = splitVoteActions(*view(), m_session->shown().options))
+        if (const auto actions = splitVoteAfterCrash(m_session->shown()))
             m_session->actAll(*actions);
         else
             refuseSplitVote(actions.error().message);
@@ -252,7 +267,7 @@ void Acts::refuseSplitVote(const std::string &reason)
     Q_EMIT m_session->inputRefused(QString::fromStdString(reason), [this, reason] {
         if (!view())
             return true;
-        const auto actions = splitVoteActions(*view(), m_session->shown().options);
+        const auto actions = splitVoteAfterCrash(m_session->shown());
         return actions.ok() || actions.error().message != reason;
     });
 }

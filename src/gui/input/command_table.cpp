@@ -82,7 +82,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(HealAll), Menu::Cluster, 3, "Ctrl+Shift+H", false, SAYS("&Heal all links"),
      SAYS("Restore every link that is cut")},
     {COMMAND(AlignTimers), Menu::Cluster, 4, "", false, SAYS("Cause a spl&it vote"),
-     SAYS("Let all election timers expire at the same time, while no leader works")},
+     SAYS("Crash the leader, and let all election timers expire at the same time")},
     {COMMAND(SpreadTimers), Menu::Cluster, 4, "", false, SAYS("Let the &timers expire far apart"),
      SAYS("Let the election timers expire far apart: this makes an easy election")},
     {COMMAND(FindRun), Menu::Cluster, 4, "Ctrl+B", false, SAYS("Search &for a safety violation"),
