@@ -121,6 +121,25 @@ News keptSettingsNews(const ActionLine &line)
                                : phrase("News", "The disk settings stay as they are.")};
 }
 
+/// Returns the option `name` of `line`, or "" if its value is a list.
+std::string singleOption(const ActionLine &line, std::string_view name)
+{
+    const std::string value = line.option(name);
+    return value.contains(',') ? std::string() : value;
+}
+
+/// Returns the words for the only message that `drop`, with the text `line`, has dropped.
+std::string oneMessageWords(const fact::GenericAction &drop, const ActionLine &line)
+{
+    using MessageContent = fact::GenericAction::MessageContent;
+    std::string type = singleOption(line, "type");
+    if (drop.messageContent == MessageContent::Heartbeats)
+        type = phrase("Words", "heartbeat");
+    else if (drop.messageContent == MessageContent::Entries)
+        type = AppendEntries::kName;
+    return type.empty() ? phrase("News", "one message") : phrase("News", "one %1").arg(type);
+}
+
 } // namespace
 
 News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) const
@@ -144,10 +163,14 @@ News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) cons
     if (all.messageContent == MessageContent::Votes && all.sender.isServer())
         return {phrase("News", "The vote of %1 is dropped.").arg(name(all.sender)),
                 phrase("News", "A vote counts only if it arrives.")};
+    const ActionLine line(last.text);
     std::string what = all.messageCount == 1
-                           ? phrase("News", "one message")
+                           ? oneMessageWords(all, line)
                            : phrase("News", "%1 messages").arg(numeral(all.messageCount));
-    if (all.sender.isServer())
+    if (const std::string receiver = singleOption(line, "to");
+        all.sender.isServer() && all.messageCount == 1 && !receiver.empty())
+        what = phrase("News", "%1 from %2 to %3").arg(what, name(all.sender), receiver);
+    else if (all.sender.isServer())
         what = phrase("News", "%1 from %2").arg(what, name(all.sender));
     const bool isYours =
         (all.isByUser || m_captionOptions.isScriptYours) && !m_captionOptions.isForOthers;
