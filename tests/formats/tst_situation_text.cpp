@@ -346,6 +346,15 @@ private Q_SLOTS:
         QFETCH(const QString, text);
         QFETCH(const QString, expected);
         QCOMPARE(readBack(text), expected);
+        QVERIFY(readSituation(text)->notes.join(u' ').contains(u"its spaces: New-York"));
+    }
+
+    void anEditKeepsTheComments()
+    {
+        const Situation edited = readSituation(QStringLiteral("a: 1 2\nc: 1\nd: 1"))->situation;
+        QCOMPARE(textWithCommentsOf(
+                     edited, QStringLiteral("# Exam\na: 1 # old\nb: 1\n// slow\nc: 1\n# Why?")),
+                 u"# Exam\na: 1 2 # old\n// slow\nc: 1\n# Why?\nd: 1\n");
     }
 
     void aKilledOrDisconnectedServerIsDown()

@@ -248,6 +248,7 @@ private Q_SLOTS:
         names->clear();
         QCOMPARE(dialog.findChild<QSpinBox *>(QStringLiteral("serversBox"))->value(), 5);
         names->setText(QStringLiteral(" consul-server-1, Zürich，北京, New York "));
+        QVERIFY(dialog.findChild<QLabel *>(QStringLiteral("advice"))->text().endsWith(u": New-York."));
         QTest::keyClick(names, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(chosen[0][0].value<RunSetup>().names().servers,

@@ -41,6 +41,15 @@ private:
     }
 
 private Q_SLOTS:
+    void typingIntoACellKeepsTheComments()
+    {
+        PracticeDesk desk;
+        paste(desk, "# From the exam\na: 1 2\nb: 1\nc: 1");
+        clickCell(desk, 1, 2);
+        desk.press(Qt::Key_2);
+        QCOMPARE(logsIn(desk), u"# From the exam;a: 1 2;b: 1 2;c: 1");
+    }
+
     void answersWithEachKeystroke()
     {
         PracticeDesk desk;

@@ -118,6 +118,7 @@ public:
             addDoubtsAboutColumns(best.reading);
         reportUnreadLines(best.reading);
         reportRemarks(best.reading);
+        reportChangedNames(best.reading);
         return best.reading;
     }
 
@@ -259,6 +260,18 @@ private:
             (isDoubt || std::ranges::any_of(remarks, mayBeValue) ? reading.doubts : reading.notes)
                 << tr("Remarks are not read: %1 in line %2.")
                        .arg(quotedText(remarks), lineNumbersText(remarks));
+    }
+
+    /// Tells the user about the names whose spaces have become hyphens.
+    void reportChangedNames(ParsedSituation &reading) const
+    {
+        QStringList changed;
+        for (const TableLine &row : m_table.rows)
+            if (QString typed = m_text.mid(row.source.at, row.name.size());
+                typed.contains(u' ') && typed.replace(u' ', u'-') == row.name)
+                changed << row.name;
+        if (!changed.isEmpty())
+            reading.notes << tr("A name gets hyphens for its spaces: %1.").arg(changed.join(u", "));
     }
 
     /// Returns an error if the text may have an unrecognized row or a second table. Without this

@@ -88,6 +88,9 @@ struct ClassifiedWord {
 // can parse both formats.
 [[nodiscard]] QString textOf(const Situation &situation);
 [[nodiscard]] QString markdownOf(const Situation &situation);
+/// Returns textOf(`situation`) with the comments of `oldText`, an earlier version of that table.
+/// The comments are left out if they would change how the table is read.
+[[nodiscard]] QString textWithCommentsOf(const Situation &situation, const QString &oldText);
 
 /// Returns `run` as a script in the scenario language.
 [[nodiscard]] QString scenarioOf(const Demonstration &run);

@@ -89,6 +89,25 @@ QString textOf(const Situation &situation)
     return text;
 }
 
+QString textWithCommentsOf(const Situation &situation, const QString &oldText)
+{
+    static const QRegularExpression comment(QStringLiteral(R"((?:^|\s)(?:#(?!\d)|//).*)"));
+    const QString plain = textOf(situation);
+    QStringList rows = plain.split(u'\n', Qt::SkipEmptyParts);
+    QStringList lines;
+    for (const QString &line : oldText.split(u'\n')) {
+        const QRegularExpressionMatch remark = comment.match(line);
+        const QString body = line.left(remark.capturedStart()).trimmed();
+        if (body.isEmpty() && remark.hasMatch())
+            lines << line;
+        else if (!rows.isEmpty() && body.section(u':', 0, 0) == rows.front().section(u':', 0, 0))
+            lines << rows.takeFirst() + remark.captured();
+    }
+    const QString text = (lines + rows).join(u'\n') + u'\n';
+    const auto reading = readSituation(text);
+    return reading && textOf(reading->situation) == plain ? text : plain;
+}
+
 QString markdownOf(const Situation &situation)
 {
     QList<QStringList> table{{QStringLiteral("server")}};

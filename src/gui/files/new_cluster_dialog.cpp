@@ -15,6 +15,23 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns a note on those of `names` that are not written so in `typed`, or "".
+QString changedNamesWords(const Names &names, const QString &typed)
+{
+    QStringList changed;
+    for (const std::string &name : names.servers)
+        if (const QString shown = QString::fromStdString(name);
+            shown.contains(u'-') && !typed.contains(shown))
+            changed << shown;
+    return changed.isEmpty() ? QString()
+                             : NewClusterDialog::tr("A name gets hyphens for its spaces: %1.")
+                                   .arg(changed.join(u", "));
+}
+
+} // namespace
+
 NewClusterDialog::NewClusterDialog(QWidget *parent)
     : QDialog(parent), m_ui(std::make_unique<Ui::NewClusterDialog>())
 {
@@ -85,6 +102,8 @@ void NewClusterDialog::advise()
                            : tr("Names: %1.").arg(QString::fromStdString(given.error().message));
     if (advice.isEmpty())
         advice = timingAdvice(options(), m_ui->latencyMaxBox->duration());
+    if (advice.isEmpty())
+        advice = changedNamesWords(*given, m_ui->namesEdit->text());
     m_ui->namesEdit->setAccessibleDescription(given ? QString() : advice);
     m_ui->advice->setText(advice.isEmpty() ? QString() : QStringLiteral("⚠ ") + advice);
     m_ui->advice->setAccessibleName(advice);

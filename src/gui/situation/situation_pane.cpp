@@ -190,7 +190,7 @@ void SituationPane::replaceText(const QString &text)
 
 void SituationPane::setConfirmedLogs(const situation::Situation &logs)
 {
-    m_confirmedText = textOf(logs).trimmed();
+    m_confirmedText = textWithCommentsOf(logs, m_ui->logsEdit->toPlainText()).trimmed();
     replaceText(m_confirmedText);
 }
 
