@@ -41,7 +41,7 @@ Bookmarks::Bookmarks(SessionLink *session, QWidget *window)
             [this](const Snapshot &next, bool isOtherRun) {
                 if (isOtherRun)
                     m_ofFile = next.bookmarksOfFile();
-                leaveBranch(isOtherRun);
+                m_isSwitching = true;
             });
     connect(session, &SessionLink::liveChanged, this, &Bookmarks::follow);
 }
@@ -54,35 +54,23 @@ void Bookmarks::begin(std::vector<RunBookmark> bookmarks)
     Q_EMIT changed();
 }
 
-void Bookmarks::leaveBranch(bool isOtherRun)
-{
-    m_isSwitching = true;
-    const Snapshot &live = m_session->live();
-    if (isOtherRun || !live.branches)
-        return m_left.clear();
-    std::vector<Left> left;
-    for (const ShownBookmark &one : std::as_const(m_shown))
-        if (one.place) {
-            const std::uint64_t before = lastMomentBefore(one.mark.at, live.timeline);
-            left.push_back({one.mark, std::max(one.place->moment, before) - before});
-        }
-    m_left[live.branches->current] = std::move(left);
-}
-
 std::vector<Bookmarks::Left> Bookmarks::leftInParent() const
 {
     const Snapshot &live = m_session->live();
     const BranchFacts *parent = live.branches ? live.branches->parent() : nullptr;
-    if (parent == nullptr || !m_left.contains(parent->id))
+    if (parent == nullptr)
         return {};
-    std::vector<Left> left = m_left.at(parent->id);
-    std::erase_if(left, [&](const Left &one) {
+    const BranchCourse course = courseOf(live, parent->id);
+    std::vector<Left> left;
+    for (const ShownBookmark &one : bookmarksIn(course, *live.branches, m_all)) {
         const auto isSame = [&](const ShownBookmark &here) {
             return here.mark.at == one.mark.at && here.mark.caption == one.mark.caption;
         };
-        return one.mark.at > live.view->now || std::ranges::count(m_all, one.mark) == 0
-               || std::ranges::any_of(m_shown, isSame);
-    });
+        if (!one.place || one.mark.at > live.view->now || std::ranges::any_of(m_shown, isSame))
+            continue;
+        const std::uint64_t before = lastMomentBefore(one.mark.at, course.timeline);
+        left.push_back({one.mark, std::max(one.place->moment, before) - before});
+    }
     return left;
 }
 

@@ -4,7 +4,6 @@
 
 #include <QObject>
 
-#include <map>
 #include <vector>
 
 class QWidget;
@@ -29,8 +28,8 @@ public:
     /// Returns those of all branches, in the order of their times.
     [[nodiscard]] const std::vector<RunBookmark> &all() const { return m_all; }
     [[nodiscard]] const ShownBookmarks &shown() const { return m_shown; }
-    /// Returns the number of bookmarks that the parent had when this window left it, and that the
-    /// current branch lacks although it has their times.
+    /// Returns the number of the parent's bookmarks that the current branch lacks although it has
+    /// their times.
     [[nodiscard]] std::size_t countLeftInParent() const { return leftInParent().size(); }
     /// Sets those in the current branch too.
     void copyFromParent();
@@ -40,13 +39,12 @@ Q_SIGNALS:
     void changed();
 
 private:
-    /// A bookmark of a branch that was left.
+    /// A bookmark of the parent.
     struct Left {
         RunBookmark mark;
         std::uint64_t earlier = 0; ///< the moments of its time that it follows
     };
 
-    void leaveBranch(bool isOtherRun);
     [[nodiscard]] std::vector<Left> leftInParent() const;
     void edit(const RunBookmark &bookmark);
     void follow(const Snapshot &live, const Snapshot &before);
@@ -57,9 +55,8 @@ private:
     QWidget *m_window;
     std::vector<RunBookmark> m_all;
     ShownBookmarks m_shown;
-    QList<RunBookmark> m_ofFile;             ///< by line: where the run has last reached it
-    std::map<int, std::vector<Left>> m_left; ///< by branch
-    bool m_isSwitching = false; ///< the live snapshot is still of the last run or branch
+    QList<RunBookmark> m_ofFile; ///< by line: where the run has last reached it
+    bool m_isSwitching = false;  ///< the live snapshot is still of the last run or branch
 };
 
 } // namespace flotilla
