@@ -97,6 +97,9 @@ void MainWindow::makeStage()
         if (!isTypedIn(focusWidget()))
             focusStage();
     });
+    connect(cut, &CutTool::abandoned, this, [this] {
+        m_messages->tell(MessageBar::Tone::Note, tr("Partition is cancelled, and has cut no link."));
+    });
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
     m_stage = new StageController(m_session, m_selection, m_opener, lesson, canvas);

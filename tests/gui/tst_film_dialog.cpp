@@ -79,6 +79,7 @@ private Q_SLOTS:
         const QString gif = m_folder->filePath(QStringLiteral("a.gif"));
         exportTo(gif);
         QTRY_VERIFY_WITH_TIMEOUT(bar()->text().contains(QStringLiteral("a.gif")), 30'000);
+        QTRY_VERIFY(!m_window->findChild<FilmDialog *>());
         QImageReader reader(gif);
         QCOMPARE(reader.size(), QSize(320, 200));
         QCOMPARE(reader.imageCount(), 26);
@@ -108,6 +109,7 @@ private Q_SLOTS:
             !m_window->findChild<QProgressDialog *>(QStringLiteral("errandDialog")), 30'000);
         QVERIFY(!QFile::exists(gif));
         QVERIFY(bar()->text().isEmpty());
+        QVERIFY(m_dialog->isVisible());
     }
 
     void writesAFileOnlyOnceAtATime()

@@ -96,6 +96,7 @@ private Q_SLOTS:
         m_options.assign(3, {.electionTimeoutMin = Duration::millis(10),
                              .electionTimeoutMax = Duration::millis(20),
                              .heartbeat = Duration::millis(5)});
+        m_options.front().clientTimeout = Duration::seconds(3);
         show(cluster());
         QTest::mouseClick(m_panel->findChild<QToolButton *>(QStringLiteral("paperButton")),
                           Qt::LeftButton);
@@ -104,6 +105,7 @@ private Q_SLOTS:
         QVERIFY(set->change.electionTimeout
                 == std::pair(Duration::millis(150), Duration::millis(300)));
         QCOMPARE(set->change.heartbeat, std::optional(Duration::millis(50)));
+        QCOMPARE(set->change.clientTimeout, std::optional(Duration::millis(500)));
     }
 
     /// A lease holds only with check-quorum, so the two are switched together.

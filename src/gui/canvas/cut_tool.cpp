@@ -256,8 +256,11 @@ void CutTool::keyPressEvent(QKeyEvent *event)
 
 void CutTool::focusOutEvent(QFocusEvent *event)
 {
-    if (event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
+    if (isVisible() && event->reason() != Qt::ActiveWindowFocusReason
+        && event->reason() != Qt::PopupFocusReason) {
         hide();
+        Q_EMIT abandoned();
+    }
     QWidget::focusOutEvent(event);
 }
 

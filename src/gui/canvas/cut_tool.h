@@ -39,6 +39,8 @@ public:
 Q_SIGNALS:
     void partitionRequested(const std::vector<std::vector<flotilla::NodeId>> &groups);
     void closed();
+    /// Emitted when the tool has closed because the user turned to another control.
+    void abandoned();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

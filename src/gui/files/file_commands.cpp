@@ -461,7 +461,9 @@ void FileCommands::showFilmDialog()
         m_filmDialog = new FilmDialog([this] { return wholeFilm(); }, m_window);
         m_filmDialog->setAttribute(Qt::WA_DeleteOnClose);
         m_filmDialog->offerFrames(m_chooser->hasDisk());
-        connect(m_filmDialog, &FilmDialog::wished, this, &FileCommands::chooseFilm);
+        connect(m_filmDialog, &FilmDialog::wished, this, [this](const Film &film, bool isGif) {
+            chooseFilm(film, isGif, m_filmDialog.data());
+        });
     }
     m_filmDialog->show();
     m_filmDialog->raise();
@@ -501,19 +503,26 @@ void FileCommands::exportStory(Instant from, Instant to)
     film.to = to;
     film.pace =
         static_cast<double>(std::max<std::int64_t>(1, (to - film.from).micros)) / 1e6 / kSeconds;
-    chooseFilm(film, true);
+    chooseFilm(film, true, nullptr);
 }
 
-void FileCommands::chooseFilm(const Film &film, bool isGif)
+void FileCommands::chooseFilm(const Film &film, bool isGif, const QPointer<QWidget> &dialog)
 {
     const ExportWriter write = [film](const QString &name, const ExportProgress &goOn) {
         return writeFilm(film, name, goOn);
     };
+    const auto start = [this, write, dialog](const QString &name) {
+        writeExport(name, write, {}, dialog);
+    };
     if (isGif)
-        exportFile(tr("Export animation"), tr("GIF animation (*.gif)"), QStringLiteral("gif"), write);
+        m_chooser->chooseToSave({tr("Export animation"),
+                                 {tr("GIF animation (*.gif)")},
+                                 0,
+                                 folder(),
+                                 proposed(QStringLiteral("gif"))},
+                                [start](const QString &name, int) { start(name); });
     else
-        m_chooser->chooseFolder(tr("Choose an empty folder for the frames"), folder(),
-                                [this, write](const QString &name) { writeExport(name, write); });
+        m_chooser->chooseFolder(tr("Choose an empty folder for the frames"), folder(), start);
 }
 
 void FileCommands::exportFile(const QString &title, const QString &filter, const QString &suffix,
@@ -524,7 +533,8 @@ void FileCommands::exportFile(const QString &title, const QString &filter, const
         [this, write, lacks](const QString &name, int) { writeExport(name, write, lacks); });
 }
 
-void FileCommands::writeExport(const QString &name, const ExportWriter &write, const QString &lacks)
+void FileCommands::writeExport(const QString &name, const ExportWriter &write, const QString &lacks,
+                               const QPointer<QWidget> &dialog)
 {
     if (const auto checked = FileChooser::checkIsNoDatabase(name); !checked)
         return tellFailure(checked.error());
@@ -538,9 +548,11 @@ void FileCommands::writeExport(const QString &name, const ExportWriter &write, c
         [write, name](const ErrandGoesOn &goOn) {
             return write(name, [&goOn](int done, int all) { return goOn(double(done) / all); });
         },
-        [this, name, lacks](const Result<Done> &done) {
+        [this, name, lacks, dialog](const Result<Done> &done) {
             if (!done)
                 return tellFailure(done.error());
+            if (dialog)
+                dialog->close();
             tellSaved(name, lacks);
         });
 }

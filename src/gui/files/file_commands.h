@@ -82,8 +82,10 @@ private:
     void saveTrace(const QString &file, const RunRecord &run);
     void save(const QString &file, const QString &scenario);
     void showFilmDialog();
-    void chooseFilm(const Film &film, bool isGif);
-    void writeExport(const QString &name, const ExportWriter &write, const QString &lacks = {});
+    void chooseFilm(const Film &film, bool isGif, const QPointer<QWidget> &dialog);
+    /// Closes `dialog` once the file is saved. After a failure it stays, with the user's settings.
+    void writeExport(const QString &name, const ExportWriter &write, const QString &lacks = {},
+                     const QPointer<QWidget> &dialog = {});
     /// All of what is there, as the canvas shows it.
     [[nodiscard]] Film wholeFilm() const;
     void savePicture(const QString &file, qreal scale);

@@ -62,7 +62,7 @@ QStringList Typing::commands() const
     QString text = m_field->text();
     if (m_hasMultipleLines && m_historyIndex == 0)
         return nonBlankLinesOf(text.replace(lineEnd, QStringLiteral("\n")));
-    return text.isEmpty() ? QStringList() : QStringList{text};
+    return text.trimmed().isEmpty() ? QStringList() : QStringList{text};
 }
 
 void Typing::showLineBreaksAsSymbols()

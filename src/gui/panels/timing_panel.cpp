@@ -55,6 +55,9 @@ TimingPanel::TimingPanel(SessionLink *link, Selection *selection, Commands *comm
         OptionsChange change;
         change.electionTimeout = {paper.electionTimeoutMin, paper.electionTimeoutMax};
         change.heartbeat = paper.heartbeat;
+        const auto isDefault = [](Duration timeout) { return timeout == kClientPatience; };
+        if (m_ui->clientTimeoutBox->isEnabled() && !std::ranges::all_of(clientTimeouts(), isDefault))
+            change.clientTimeout = kClientPatience;
         set(change);
     });
     m_ui->content->setEnabled(false);

@@ -230,8 +230,10 @@ void TransportBar::submit()
     const QStringList lines = m_typing->commands();
     if (!takesCommands(m_session->shown()))
         return;
-    if (lines.isEmpty())
+    if (lines.isEmpty()) {
+        m_ui->submitEdit->clear(); // Spaces alone would keep the keys of time in the field.
         return m_ui->submitEdit->setFocus(Qt::OtherFocusReason);
+    }
     if (lines.size() > kMostPastedLines)
         return Q_EMIT m_session->inputRefused(
             tr("Nothing was sent: these are %1 commands, and at most %2 can be sent at once.")

@@ -1,9 +1,10 @@
 #include "gui/widgets/extension_rows.h"
 
+#include "gui/widgets/count_box.h"
+
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
-#include <QSpinBox>
 
 #include <utility>
 
@@ -23,7 +24,7 @@ ExtensionRows::ExtensionRows(QFormLayout *form)
       m_preVoteBox(new QCheckBox(tr("&Pre-vote"), form->parentWidget())),
       m_checkQuorumBox(new QCheckBox(tr("Check &quorum"), form->parentWidget())),
       m_readModeBox(new QComboBox(form->parentWidget())),
-      m_compactAfterBox(new QSpinBox(form->parentWidget()))
+      m_compactAfterBox(new CountBox(form->parentWidget()))
 {
     m_preVoteBox->setObjectName(QStringLiteral("preVoteBox"));
     m_preVoteBox->setToolTip(

@@ -48,6 +48,7 @@ void Presentation::begin()
         return;
     Q_EMIT activeChanged(true);
     m_previousPanel = m_sidePanel->chosenPanel();
+    m_wasLessonHidden = m_sidePanel->lessons()->isOpen() && !m_sidePanel->lessons()->isVisible();
     QAction *full = (*m_commands)[CommandId::FullScreen];
     m_wasFullScreen = full->isChecked();
     m_usualFontPercent = m_appearance->size();
@@ -77,6 +78,8 @@ void Presentation::end()
     (*m_commands)[CommandId::FullScreen]->setChecked(m_wasFullScreen);
     m_appearance->setPassing(false);
     m_sidePanel->choose(m_previousPanel);
+    if (m_sidePanel->lessons()->isOpen() && !m_wasLessonHidden)
+        m_sidePanel->showPanel(CommandId::ShowLessons);
     Q_EMIT activeChanged(false);
 }
 

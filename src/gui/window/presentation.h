@@ -45,6 +45,8 @@ private:
     /// side panel.
     std::optional<CommandId> m_previousPanel;
     int m_usualFontPercent = 100; ///< The font size before the presentation.
+    /// True if another panel covered an open lesson before the presentation.
+    bool m_wasLessonHidden = false;
     bool m_wasFullScreen = false;
     bool m_isActive = false;
 };

@@ -22,6 +22,7 @@ public:
     void setTheme(const Theme &theme) { m_theme = theme; }
     /// Sets whether the row that has the focus is outlined, which keyboard users need.
     void setShowsFocusOutline(bool shows) { m_showsFocusOutline = shows; }
+    [[nodiscard]] bool showsFocusOutline() const { return m_showsFocusOutline; }
     /// Returns the height of `row` in pixels when the view is `width` pixels wide.
     [[nodiscard]] int heightOf(int row, int width) const;
     /// Returns the width in pixels of the area at the right end of a step's row where a click folds

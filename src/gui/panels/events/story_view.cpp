@@ -11,6 +11,7 @@
 #include <QScrollBar>
 
 #include <algorithm>
+#include <utility>
 
 namespace flotilla {
 
@@ -38,6 +39,7 @@ StoryView::StoryView(StoryModel *model, QWidget *parent)
     setItemDelegate(m_delegate);
     new RowCopier(this);
     connect(model, &StoryModel::changed, this, &StoryView::followCurrentStep);
+    connect(model, &StoryModel::changed, this, &StoryView::selectCurrentStep);
     connect(model, &QAbstractItemModel::modelReset, this, [this] { m_followsCurrentStep = true; });
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::handleScrolled);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
@@ -92,6 +94,22 @@ void StoryView::followCurrentStep()
     viewport()->update();
     if (m_followsCurrentStep && !m_model->hasText() && m_model->rowCount() > 0)
         scrollToRow(std::max(m_model->currentRow(), 0));
+}
+
+/// Moves the selection along with the highlighted row, so that Copy takes the row that the user
+/// sees. A selection stays if it is visible: the keyboard cursor, or several rows.
+void StoryView::selectCurrentStep()
+{
+    const int row = m_model->currentRow();
+    if (std::exchange(m_highlightedRow, row) == row || row < 0 || m_delegate->showsFocusOutline())
+        return;
+    const QModelIndexList selected = selectionModel()->selectedRows();
+    if (selected.size() != 1)
+        return;
+    const StoryRow current = m_model->at(row);
+    const int last = row + (current.isStep() ? m_model->unfoldedRowCount(current.step) : 0);
+    if (selected.front().row() < row || selected.front().row() > last)
+        selectionModel()->select(m_model->index(row), QItemSelectionModel::ClearAndSelect);
 }
 
 /// Scrolls `row` into view. The rows above are measured first, so that their real heights do not

@@ -35,6 +35,7 @@ protected:
 
 private:
     void followCurrentStep();
+    void selectCurrentStep();
     void scrollToRow(int row);
     int updateRowHeight(int row);
     void handleScrolled();
@@ -43,6 +44,7 @@ private:
 
     StoryModel *m_model;
     StoryDelegate *m_delegate;
+    int m_highlightedRow = -1; ///< StoryModel::currentRow() at the last change of the model.
     bool m_followsCurrentStep = true;
     bool m_isAutoScrolling = false;
     bool m_isUnfoldArrowPressed = false;

@@ -35,6 +35,14 @@ QString subjectStateKey(const ClusterView &view, const WhyHit &subject)
     return holder ? QString::number(isCommitted(view, *holder, entry->index)) : QString();
 }
 
+/// True if `subject` is an entry that its server does not have at the shown time.
+bool isBeyondItsLog(const ClusterView &view, const WhyHit &subject)
+{
+    const auto *entry = std::get_if<EntryHit>(&subject);
+    const ServerView *holder = entry ? view.server(entry->server) : nullptr;
+    return holder != nullptr && entry->index > holder->log.lastIndex();
+}
+
 } // namespace
 
 WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas)
@@ -42,6 +50,7 @@ WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCa
 {
     setObjectName(QStringLiteral("whyButton"));
     setFocusPolicy(Qt::TabFocus);
+    m_subjectChangeDelayTimer.setParent(this);
     m_subjectChangeDelayTimer.setSingleShot(true);
     m_subjectChangeDelayTimer.setInterval(kQuestionHoverDelay);
     connect(&m_subjectChangeDelayTimer, &QTimer::timeout, this,
@@ -112,6 +121,8 @@ void WhyButton::recordActionAndStepCounts()
 
 void WhyButton::showQuestionAbout(const WhyHit &subject)
 {
+    if (isBeyondItsLog(*m_session->shown().view, subject))
+        return clearQuestion();
     const QString title = answerWhy(m_session->shown(), subject).title;
     if (!title.contains(u'?') && !title.contains(u'？'))
         return clearQuestion(); // The title is a statement, so there is nothing to ask.
