@@ -2701,10 +2701,6 @@
         <translation>第一次选举</translation>
     </message>
     <message>
-        <source>Each server has one vote per term. It votes for the first candidate that asks. The hollow diamond with the tick is a reply: the vote is granted.</source>
-        <translation>每台服务器每个任期只有一票，先到先得。带勾的空心菱形是回复，表示同意。</translation>
-    </message>
-    <message>
         <source>Let the election timer of S1 expire: right-click S1 and choose “Let the timer expire”.</source>
         <translation>让 S1 的选举计时器到期：右键点击 S1，选择“让计时器到期”。</translation>
     </message>
@@ -3229,14 +3225,6 @@ Flotilla names the rule and the line of the source: raft.go:239. Right-click the
 Flotilla 指出了规则和源代码行：raft.go:239。右键点击空心菱形，选择“为什么？”，查看起因。</translation>
     </message>
     <message>
-        <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
-
-The followers do not know yet that the entry is committed. The bar in each row shows how far that server knows: its commitIndex. The next heartbeat moves the bars.</source>
-        <translation>现在客户端收到回复：完成。Raft 绝不会丢失已确认的命令。
-
-跟随者还不知道条目已提交。每行的竖线是 commitIndex，表示这台服务器知道已提交到哪里。下一次心跳会推进这些竖线。</translation>
-    </message>
-    <message>
         <source>The crashed server is hollow. It has lost its memory, and with it its values. Its disk still has its term, its vote and its log.
 
 The other servers do not know about the crash. They just receive no heartbeats, so their election timers run down.</source>
@@ -3417,10 +3405,6 @@ An election ensures that each term has at most one leader. The next lesson shows
 选举保证每个任期最多有一个领导者。下一课讲领导者如何维持地位。</translation>
     </message>
     <message>
-        <source>The server with the crown is the leader. The rings around the others are their election timers. A server whose timer expires starts an election.</source>
-        <translation>戴王冠的服务器是领导者。其他服务器外面的圆环是选举计时器。计时器到期的服务器会发起选举。</translation>
-    </message>
-    <message>
         <source>No client sends a command now. What will the rings do?</source>
         <translation>现在没有客户端发送命令。圆环会怎样？</translation>
     </message>
@@ -3439,14 +3423,6 @@ An election ensures that each term has at most one leader. The next lesson shows
     <message>
         <source>A follower&apos;s timer always runs. The leader has to keep restarting it, even when there is nothing to store.</source>
         <translation>跟随者的计时器一直在走。即使没有新条目，领导者也必须不断重置它。</translation>
-    </message>
-    <message>
-        <source>No heartbeat arrived, so an election timer expired. There is a new leader in term 2. The other servers cannot know whether the old leader is paused or has crashed. Without heartbeats they elect a new one in both cases.
-
-The old leader is still paused and still shows its crown.</source>
-        <translation>收不到心跳，一个选举计时器到期，任期 2 选出了新领导者。其他服务器分不清旧领导者是暂停还是崩溃，只要没有心跳，就会重新选举。
-
-旧领导者还在暂停，王冠也还在。</translation>
     </message>
     <message>
         <source>A paused server does not notice its pause. Only a message can tell it that its term is over.</source>
@@ -5849,14 +5825,6 @@ This needs clocks that run equally fast. If the clock of a server jumps, a lease
         <translation>让所有选举计时器同时到期：右键点击空白处，选择“造成选票瓜分”。</translation>
     </message>
     <message>
-        <source>The leader sends a heartbeat to each server every 50 ms: the small filled pentagons. Each heartbeat restarts the election timer of its receiver. The hollow ones are the replies.
-
-An election timeout is 150 to 300 ms. So a single lost heartbeat does no harm.</source>
-        <translation>领导者每 50 ms 向每台服务器发送一次心跳，也就是实心的小五边形。心跳会重置接收方的选举计时器。空心的是回复。
-
-选举超时是 150 到 300 ms，所以只丢一个心跳没有关系。</translation>
-    </message>
-    <message>
         <source>The second chart shows the same crash with 5 ms of randomness. A message takes longer than that, and a leader needs all three remaining votes. So most votes are still split. Each chart has its own scale of heights.</source>
         <translation>第二张图是同一次崩溃，这次有 5 ms 的随机性。一条消息的耗时比这更长，而领导者需要剩下的全部三张选票。所以选票多半仍会被瓜分。每张图的纵轴比例各不相同。</translation>
     </message>
@@ -6025,18 +5993,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>该条目是安全的。它已提交，所以只有持有它的服务器才能当选（§5.4.1）。新领导者不知道它已提交，会在提交自己任期的第一个条目时把它一并提交（§5.4.2）。</translation>
     </message>
     <message>
-        <source>Three servers store the same list of commands, so that no command is lost if one server fails. For this they need a leader, which they elect themselves.
-
-Each server is a follower, and waits for a message from a leader. The ring around it is its election timer. It starts with a random election timeout.
-
-Press Next and watch the timers run down.</source>
-        <translation>三台服务器维护同一份命令列表，这样即使一台出故障，命令也不会丢。为此它们要自己选出一个领导者。
-
-每台服务器都是跟随者，在等领导者的消息。外面的圆环是选举计时器，超时时间是随机的。
-
-按“下一页”，看计时器走完。</translation>
-    </message>
-    <message>
         <source>The election timer of S3 has expired. S3 becomes a candidate: it starts term 1, votes for itself, and asks the other servers for their votes. The diamonds are these requests, called RequestVote. The dots in S3 count the votes that it has: so far only its own.
 
 Terms are numbered periods of time. Each term begins with an election.</source>
@@ -6053,24 +6009,8 @@ No other server can win this term: two majorities always share at least one serv
 本任期不会再有别的服务器当选：任意两个多数派必有交集，而交集中的服务器已经投过票了。</translation>
     </message>
     <message>
-        <source>The heartbeats restart the election timers of the other servers, so they stay followers.
-
-Now let a timer expire all the same.</source>
-        <translation>心跳会重置其他服务器的选举计时器，所以它们一直是跟随者。
-
-现在我们偏要让一个计时器到期。</translation>
-    </message>
-    <message>
         <source>The higher term is enough. S3 does not check whether the election was needed.</source>
         <translation>任期更高就够了。S3 不会检查这次选举是否必要。</translation>
-    </message>
-    <message>
-        <source>The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
-
-Each row is one server&apos;s log. Entry 1, the no-op, is empty: a new leader appends it to finish the work of earlier leaders. Ticks mark the copies that it knows of.</source>
-        <translation>客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
-
-每一行是一台服务器的日志，由条目组成。条目 1 是空的，叫作 no-op：新领导者追加它，以完成前任留下的工作。对勾标出领导者已知的副本。</translation>
     </message>
     <message>
         <source>The leader has appended the command to its log, the row with the crown, as entry 2. The small digit in the entry is the leader&apos;s term. The dashed outline means “not committed”: if this server fails now, the entry can be lost.
@@ -6079,26 +6019,6 @@ So the client gets no reply yet. First the leader sends the entry to all other s
         <translation>领导者把命令追加到自己的日志（带王冠的那一行），成为条目 2。条目里的小数字是领导者的任期。虚线框表示“未提交”：这台服务器此时出故障，条目就可能丢失。
 
 所以还不能回复客户端。领导者先把条目发给其他所有服务器。</translation>
-    </message>
-    <message>
-        <source>Each server writes the entry to its disk and then replies. The leader counts the copies: each reply adds a tick. It needs its own copy and two more: three of five, a majority.</source>
-        <translation>每台服务器先把条目落盘，再回复。领导者统计副本数：每个回复添一个对勾。它需要自己的一份，再加两份：五份里有三份，就是多数派。</translation>
-    </message>
-    <message>
-        <source>The leader knows that a majority has the entry, and the entry is of its own term. So it is committed. The entry is solid now, and is safe even if any two servers fail.
-
-The shape shows the three servers that the leader has counted. The other two have x=3 too, but their replies are still on the way.
-
-The leader applies the command: its value of x is 3. It also writes the entry to leader_logs.db, below the logs.</source>
-        <translation>领导者得知多数派已有该条目，而且条目属于它自己的任期，因此提交。现在条目是实心的，即使任意两台服务器出故障也不会丢。
-
-色块表示领导者统计到的三台服务器。另外两台也有 x=3，只是回复还在路上。
-
-领导者应用这条命令，它的 x 变成 3，并把条目写入日志下方的 leader_logs.db。</translation>
-    </message>
-    <message>
-        <source>Every command takes the same steps: the leader appends it in its own term, a majority confirms it, the leader commits it, and the client gets its reply.</source>
-        <translation>每条命令的流程都一样：领导者在自己的任期内追加，多数派确认，领导者提交，客户端收到回复。</translation>
     </message>
     <message>
         <source>The client received no reply from S2, so it tried a server on the other side. There, the new leader has committed x=2 with three of five servers.</source>
@@ -6135,6 +6055,90 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
     <message>
         <source>A majority has confirmed this entry of the leader&apos;s own term, so it is committed. The leader has written it to leader_logs.db.</source>
         <translation>多数派已确认这个属于领导者本任期的条目，所以它已提交。领导者已把它写入 leader_logs.db。</translation>
+    </message>
+    <message>
+        <source>Three servers, a cluster, store the same list of commands, such as x=1. So no command is lost if one fails. They talk over a network, where a port is a server&apos;s address. They need a leader, which they elect themselves.
+
+Each server is a follower, and waits for a message from a leader. The ring around it is its election timer. Its length, the election timeout, is random, so that one timer expires first.
+
+Press Next and watch the timers run down.</source>
+        <translation>三台服务器组成一个集群，维护同一份命令列表，例如 x=1。这样即使一台出故障，命令也不会丢。它们通过网络通信，端口就是服务器的地址。它们要自己选出一个领导者。
+
+每台服务器都是跟随者，在等领导者的消息。外面的圆环是选举计时器。它的时长叫选举超时，是随机的，所以总有一个先到期。
+
+按“下一页”，看计时器走完。</translation>
+    </message>
+    <message>
+        <source>A follower that is asked takes the new term. It has one vote per term, for the first candidate that asks. The hollow diamond with the tick is a reply: the vote is granted.</source>
+        <translation>被请求的跟随者会采用新任期。它每个任期只有一票，先到先得。带勾的空心菱形是回复，表示同意。</translation>
+    </message>
+    <message>
+        <source>The heartbeats restart the election timers of the other servers, so they stay followers. Hollow pentagons are replies.
+
+Now force a timer to expire.</source>
+        <translation>心跳会重置其他服务器的选举计时器，所以它们一直是跟随者。空心的五边形是回复。
+
+现在我们强行让一个计时器到期。</translation>
+    </message>
+    <message>
+        <source>The server with the crown is the leader. It takes the commands of clients, the programs that use the cluster. The rings around the others are their election timers. A server whose timer expires starts an election.</source>
+        <translation>戴王冠的服务器是领导者。它接收客户端的命令，客户端就是使用集群的程序。其他服务器外面的圆环是选举计时器。计时器到期的服务器会发起选举。</translation>
+    </message>
+    <message>
+        <source>The leader sends a heartbeat to each server every 50 ms: the small filled pentagons. The hollow pentagons are the replies. Each heartbeat restarts the election timer of its receiver.
+
+An election timeout is 150 to 300 ms. So a single lost heartbeat does no harm.</source>
+        <translation>领导者每 50 ms 向每台服务器发送一次心跳，也就是实心的小五边形。空心的五边形是回复。心跳会重置接收方的选举计时器。
+
+选举超时是 150 到 300 ms，所以只丢一个心跳没有关系。</translation>
+    </message>
+    <message>
+        <source>No heartbeat arrived, so an election timer expired. There is a new leader in term 2. The other servers cannot know whether the old leader is paused or has crashed. Without heartbeats they elect a new one in both cases.
+
+The old leader is still paused and still shows its crown. Messages pile up beside it, and a number such as +1 counts the hidden ones.</source>
+        <translation>收不到心跳，一个选举计时器到期，任期 2 选出了新领导者。其他服务器分不清旧领导者是暂停还是崩溃，只要没有心跳，就会重新选举。
+
+旧领导者还在暂停，王冠也还在。消息堆在它旁边，+1 这样的数字表示被遮住的条数。</translation>
+    </message>
+    <message>
+        <source>The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
+
+Each row is one server&apos;s list, its log. Entry 1, the no-op, is empty; the last page says why. A tick means that the leader knows of that copy.</source>
+        <translation>客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
+
+每一行是一台服务器的列表，叫作日志。条目 1 是空的，叫作 no-op，最后一页会说明原因。对勾表示领导者知道这份副本。</translation>
+    </message>
+    <message>
+        <source>Each server writes the entry to its disk and then replies. When a reply arrives, that copy gets a tick. The leader needs three ticks, with its own: three of five, a majority.</source>
+        <translation>每台服务器先把条目落盘，再回复。回复一到，那份副本就得到一个对勾。领导者需要三个对勾，包括自己的：五份里有三份，就是多数派。</translation>
+    </message>
+    <message>
+        <source>The leader knows that a majority has this entry of its own term. So it is committed, and solid: it is never lost, since no server without it can be elected.
+
+The shape shows the three servers whose copies were counted first. The other replies are still on the way.
+
+The leader applies the command: its value of x is 3. Flotilla lists commits in leader_logs.db, which is no part of Raft.</source>
+        <translation>领导者得知多数派已有这个属于它自己任期的条目，因此提交，条目变为实心。它不会再丢失，因为没有它的服务器无法当选。
+
+色块表示最先统计到副本的三台服务器。其他回复还在路上。
+
+领导者应用这条命令，它的 x 变成 3。Flotilla 把已提交的条目列在 leader_logs.db 中，这个文件不属于 Raft。</translation>
+    </message>
+    <message>
+        <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
+
+The followers do not know yet that the entry is committed: the last heartbeats left too early. The bar in each row shows how far that server knows: its commitIndex. The next heartbeat moves the bars.</source>
+        <translation>现在客户端收到回复：完成。Raft 绝不会丢失已确认的命令。
+
+跟随者还不知道条目已提交，因为上一批心跳发出得太早。每行的竖线是 commitIndex，表示这台服务器知道已提交到哪里。下一次心跳会推进这些竖线。</translation>
+    </message>
+    <message>
+        <source>The leader appends each command, a majority confirms it, the leader commits it, and the client gets its reply.
+
+Only an entry of the leader&apos;s own term is committed by counting. An older one could still be replaced, as lesson 8 shows. But a commit includes all earlier entries. So each new leader appends a no-op, to commit whatever its predecessors have left.</source>
+        <translation>领导者追加每条命令，多数派确认，领导者提交，客户端收到回复。
+
+只有领导者自己任期的条目才靠统计副本来提交。更旧的条目仍可能被替换，第 8 课会演示。不过一次提交也包含之前的所有条目。所以每个新领导者都追加一个 no-op，以提交前任留下的条目。</translation>
     </message>
 </context>
 <context>
@@ -8242,6 +8246,14 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
     <message>
         <source>%1 learn that they are removed from the voters.</source>
         <translation>%1 得知自己已被移出投票者。</translation>
+    </message>
+    <message>
+        <source>one %1</source>
+        <translation>一条 %1</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <translation>%2 发给 %3 的%1</translation>
     </message>
 </context>
 <context>
@@ -12342,6 +12354,10 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
         <source>Remarks are not read: %1 in line %2.</source>
         <translation>未读取的备注：第 %2 行的 %1。</translation>
     </message>
+    <message>
+        <source>A name gets hyphens for its spaces: %1.</source>
+        <translation>名称中的空格会变成连字符：%1。</translation>
+    </message>
 </context>
 <context>
     <name>SplitVote</name>
@@ -15840,10 +15856,6 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
         <translation>造成选票瓜分(&amp;I)</translation>
     </message>
     <message>
-        <source>Let all election timers expire at the same time, while no leader works</source>
-        <translation>在没有领导者工作时，让所有选举计时器同时到期</translation>
-    </message>
-    <message>
         <source>Back to &amp;where the branch began</source>
         <translation>回到分支开始的地方(&amp;W)</translation>
     </message>
@@ -15922,6 +15934,10 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
     <message>
         <source>Export sl&amp;ides…</source>
         <translation>导出幻灯片(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Crash the leader, and let all election timers expire at the same time</source>
+        <translation>让领导者崩溃，并让所有选举计时器同时到期</translation>
     </message>
 </context>
 <context>
@@ -18500,6 +18516,10 @@ Double-click: continue this branch</source>
         <source>To end the presentation, choose More &gt; Present to a class.</source>
         <translation>如需结束演示，请选择“更多 &gt; 课堂演示”。</translation>
     </message>
+    <message>
+        <source>Partition is cancelled, and has cut no link.</source>
+        <translation>分区已取消，没有断开任何链路。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Manual</name>
@@ -18841,6 +18861,10 @@ Double-click: continue this branch</source>
     <message>
         <source>The same seed and the same actions give the same run. Your current run is kept, so you can return to it.</source>
         <translation>同样的种子和同样的操作产生同样的运行。你当前的运行会保留，可以随时返回。</translation>
+    </message>
+    <message>
+        <source>A name gets hyphens for its spaces: %1.</source>
+        <translation>名称中的空格会变成连字符：%1。</translation>
     </message>
 </context>
 <context>
@@ -21928,10 +21952,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>与论文相同的时间参数</translation>
     </message>
     <message>
-        <source>As in the paper: election timeouts of 150 to 300 ms, heartbeats every 50 ms</source>
-        <translation>与论文相同：选举超时 150 到 300 ms，心跳每 50 ms 一次</translation>
-    </message>
-    <message>
         <source>Defaults</source>
         <translation>默认值</translation>
     </message>
@@ -21970,6 +21990,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>A change takes effect at once. A new election timeout restarts the timers.</source>
         <translation>修改立即生效。新的选举超时会重置计时器。</translation>
+    </message>
+    <message>
+        <source>Election timeouts of 150 to 300 ms as in the paper, heartbeats every 50 ms, and a client timeout of 500 ms</source>
+        <translation>选举超时同论文，为 150 到 300 ms；心跳每 50 ms 一次；客户端超时 500 ms</translation>
     </message>
 </context>
 <context>
