@@ -194,7 +194,9 @@ std::string typedCommand(std::string_view text)
     const auto meant = writes ? callMeantBy(text) : std::nullopt;
     const bool isComplete =
         meant && !meant->key.starts_with('"') && rest != meant->key && rest.contains(meant->value);
-    return isComplete ? callText(*meant) : std::string(text);
+    takeFirstWord(rest);
+    const bool losesWord = isComplete && rest.starts_with("to ") && !meant->value.contains(rest);
+    return isComplete && !losesWord ? callText(*meant) : std::string(text);
 }
 
 std::string typedCall(std::string_view text)

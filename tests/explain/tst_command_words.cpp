@@ -88,8 +88,9 @@ private Q_SLOTS:
         QCOMPARE(typedCommand("put w=4"), std::string("put w 4"));
         QCOMPARE(typedCommand("put dish pea soup"), std::string("put dish \"pea soup\""));
         QCOMPARE(typedCommand("append dish and bread"), std::string("append dish \"and bread\""));
-        for (const std::string text : {"put x", "put VALUE", "put the kettle on please", "set x 1",
-                                       "Put money aside", "cas x 1", "get x y"})
+        for (const std::string text :
+             {"put x", "put VALUE", "put the kettle on please", "set x 1", "Put money aside",
+              "cas x 1", "get x y", "put Anna to bed", "append salt to taste"})
             QCOMPARE(typedCommand(text), text);
     }
 
