@@ -349,6 +349,14 @@ private Q_SLOTS:
         QVERIFY(readSituation(text)->notes.join(u' ').contains(u"its spaces: New-York"));
     }
 
+    void titlesInLowerCaseAreNoLongNames()
+    {
+        QCOMPARE(readBack(QStringLiteral("index,alpha,beta,client id\n1,1,1,7\n2,1,,7")),
+                 u"alpha: 1 1;beta: 1");
+        QCOMPARE(readBack(QStringLiteral("Our logs, after the crash\n1, 1\n1, 2")),
+                 u"S1: 1 1;S2: 1 2");
+    }
+
     void anEditKeepsTheComments()
     {
         const Situation edited = readSituation(QStringLiteral("a: 1 2\nc: 1\nd: 1"))->situation;

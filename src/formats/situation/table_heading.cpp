@@ -391,7 +391,7 @@ bool mayNameColumnsOf(const Span &line, const Span &row)
                && std::ranges::all_of(titles, [](const Span &title) {
                       const Heading::Column column{title, kindOfColumn(title.text)};
                       return column.kind == ColumnKind::Server || mayNameServer(column)
-                             || isShortTitle(title.text);
+                             || (isShortTitle(title.text) && !title.text.front().isLower());
                   });
     });
 }
@@ -428,9 +428,12 @@ void findServersWithLongNames(Heading &heading)
     };
     if (std::ranges::any_of(heading.columns, isTypical))
         return;
+    // Beside names of one word, a title in lower case, such as "client id", is no name.
+    const bool hasShortNames =
+        std::ranges::count(heading.columns, ColumnKind::Server, &Heading::Column::kind) > 0;
     for (auto &[title, kind] : heading.columns)
         if (kind == ColumnKind::Other && title.text.contains(u' ') && isShortTitle(title.text)
-            && !title.text.contains(value))
+            && !title.text.contains(value) && !(hasShortNames && title.text.front().isLower()))
             kind = ColumnKind::Server;
 }
 
