@@ -133,6 +133,8 @@ private Q_SLOTS:
         const QByteArray page = pageOf("--students names");
         QCOMPARE(page, pageOf("--student \"Ada Lovelace\""));
         QVERIFY(page != pageOf("--student \"Lovelace, Ada\""));
+        save("names", "1 Li Wei\n2 Li Wei\n");
+        QCOMPARE(pageOf("--students names"), pageOf("--student \"1 Li Wei\""));
     }
 
     void everyStudentBeginsAPageOfSheetAndKey()

@@ -7,6 +7,8 @@
 #include "formats/scenario/parser.h"
 #include "practice/grading/roster.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -51,8 +53,15 @@ Result<QStringList> sheetStudentNames(const CliVerb &verb, const SheetChoices &c
         if (!listed)
             return listed.error();
         say(stderr, listed->summary().toStdString());
-        for (const practice::Roster::Student &student : listed->students())
-            names << student.firstNameFirst;
+        using Student = practice::Roster::Student;
+        // In a plain list, namesakes keep their numbers or addresses, so that their cases differ.
+        for (const Student &student : listed->students())
+            names << (student.cells.size() == 1
+                              && std::ranges::count(listed->students(), student.name,
+                                                    &Student::name)
+                                     > 1
+                          ? student.cells.front().trimmed()
+                          : student.firstNameFirst);
     }
     if (names.size() > kMostSheetStudents)
         return verb.wrong(QStringLiteral("a PDF can have at most %1 students; split the list")
