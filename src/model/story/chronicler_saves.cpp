@@ -75,7 +75,8 @@ NodeSet Chronicler::slowSaversOf(const ServerEventContext &change) const
     if (m_scene.links.isManual())
         return {};
     const fact::Quorum quorum = quorumOf(change.server, change.before);
-    const TermVotes::CandidateVotes &votes = memory().votesOf(term).of(id);
+    const TermVotes &termVotes = memory().votesOf(term);
+    const TermVotes::CandidateVotes &votes = termVotes.of(id);
     const NodeSet counted = change.before.votesGranted | only(id);
     const NodeSet awaited = (reachableFrom(id) & quorum.members().allVoters()) - counted
                             - votes.refused - votes.dropped;
@@ -88,7 +89,8 @@ NodeSet Chronicler::slowSaversOf(const ServerEventContext &change) const
         awaited.where([&](NodeId voter) { return isLateBy(voter, ownDelay); });
     if (quorum.isMetBy(counted | askedLate))
         return only(id);
-    const NodeSet slow = awaited.where([&](NodeId voter) {
+    const NodeSet votersOfRivals = termVotes.voters() - votes.granted;
+    const NodeSet slow = (awaited - votersOfRivals).where([&](NodeId voter) {
         const std::optional<Duration> delay = saveDelayOf(voter, id, term);
         return delay && isLateBy(voter, ownDelay + *delay);
     });
