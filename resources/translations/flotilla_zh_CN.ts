@@ -5401,14 +5401,6 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
         <translation>跟随者</translation>
     </message>
     <message>
-        <source>It resumed as the leader of term 1. Then it read a message of term 2, which had been waiting for it, and became a follower.
-
-So there can be two leaders for a short time, but never two in the same term.</source>
-        <translation>它恢复时仍是任期 1 的领导者，读到一条早已在等它的任期 2 的消息后，才变成跟随者。
-
-所以短时间内可能同时有两个领导者，但绝不会在同一任期。</translation>
-    </message>
-    <message>
         <source>Every timeout becomes exactly 150 ms, and the leader crashes.</source>
         <translation>所有选举超时都改为正好 150 ms，领导者崩溃。</translation>
     </message>
@@ -6057,18 +6049,6 @@ Normally a new leader does not wait for a client. It appends an empty entry of i
         <translation>多数派已确认这个属于领导者本任期的条目，所以它已提交。领导者已把它写入 leader_logs.db。</translation>
     </message>
     <message>
-        <source>Three servers, a cluster, store the same list of commands, such as x=1. So no command is lost if one fails. They talk over a network, where a port is a server&apos;s address. They need a leader, which they elect themselves.
-
-Each server is a follower, and waits for a message from a leader. The ring around it is its election timer. Its length, the election timeout, is random, so that one timer expires first.
-
-Press Next and watch the timers run down.</source>
-        <translation>三台服务器组成一个集群，维护同一份命令列表，例如 x=1。这样即使一台出故障，命令也不会丢。它们通过网络通信，端口就是服务器的地址。它们要自己选出一个领导者。
-
-每台服务器都是跟随者，在等领导者的消息。外面的圆环是选举计时器。它的时长叫选举超时，是随机的，所以总有一个先到期。
-
-按“下一页”，看计时器走完。</translation>
-    </message>
-    <message>
         <source>A follower that is asked takes the new term. It has one vote per term, for the first candidate that asks. The hollow diamond with the tick is a reply: the vote is granted.</source>
         <translation>被请求的跟随者会采用新任期。它每个任期只有一票，先到先得。带勾的空心菱形是回复，表示同意。</translation>
     </message>
@@ -6103,26 +6083,14 @@ The old leader is still paused and still shows its crown. Messages pile up besid
     <message>
         <source>The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
 
-Each row is one server&apos;s list, its log. Entry 1, the no-op, is empty; the last page says why. A tick means that the leader knows of that copy.</source>
+Each row is one server&apos;s list, its log. Entry 1, the no-op, is empty; the last page says why. A tick marks the last copy that the leader knows of.</source>
         <translation>客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
 
-每一行是一台服务器的列表，叫作日志。条目 1 是空的，叫作 no-op，最后一页会说明原因。对勾表示领导者知道这份副本。</translation>
+每一行是一台服务器的列表，叫作日志。条目 1 是空的，叫作 no-op，最后一页会说明原因。对勾标出领导者已知的最后一份副本。</translation>
     </message>
     <message>
         <source>Each server writes the entry to its disk and then replies. When a reply arrives, that copy gets a tick. The leader needs three ticks, with its own: three of five, a majority.</source>
         <translation>每台服务器先把条目落盘，再回复。回复一到，那份副本就得到一个对勾。领导者需要三个对勾，包括自己的：五份里有三份，就是多数派。</translation>
-    </message>
-    <message>
-        <source>The leader knows that a majority has this entry of its own term. So it is committed, and solid: it is never lost, since no server without it can be elected.
-
-The shape shows the three servers whose copies were counted first. The other replies are still on the way.
-
-The leader applies the command: its value of x is 3. Flotilla lists commits in leader_logs.db, which is no part of Raft.</source>
-        <translation>领导者得知多数派已有这个属于它自己任期的条目，因此提交，条目变为实心。它不会再丢失，因为没有它的服务器无法当选。
-
-色块表示最先统计到副本的三台服务器。其他回复还在路上。
-
-领导者应用这条命令，它的 x 变成 3。Flotilla 把已提交的条目列在 leader_logs.db 中，这个文件不属于 Raft。</translation>
     </message>
     <message>
         <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
@@ -6133,12 +6101,44 @@ The followers do not know yet that the entry is committed: the last heartbeats l
 跟随者还不知道条目已提交，因为上一批心跳发出得太早。每行的竖线是 commitIndex，表示这台服务器知道已提交到哪里。下一次心跳会推进这些竖线。</translation>
     </message>
     <message>
+        <source>Three servers, a cluster, store the same list of commands, such as x=1. So no command is lost if one fails. They talk over a network, where a port is a server&apos;s address. They elect a leader, which decides the order of the commands.
+
+Each server is a follower, and waits for a message from a leader. The ring around it is its election timer. Its length, the election timeout, is random, so that one timer expires first.
+
+Press Next and watch the timers run down.</source>
+        <translation>三台服务器组成一个集群，维护同一份命令列表，例如 x=1。这样即使一台出故障，命令也不会丢。它们通过网络通信，端口就是服务器的地址。它们选出一个领导者，由它决定命令的顺序。
+
+每台服务器都是跟随者，在等领导者的消息。外面的圆环是选举计时器。它的时长叫选举超时，是随机的，所以总有一个先到期。
+
+按“下一页”，看计时器走完。</translation>
+    </message>
+    <message>
+        <source>It resumed as the leader of term 1. Then it read a message of term 2, which had been waiting for it, and became a follower.
+
+So there can be two leaders for a short time, but never two in the same term. The old one does no harm, since servers refuse messages of an older term.</source>
+        <translation>它以任期 1 的领导者身份恢复运行。随后它读到一条早已在等它的任期 2 的消息，于是成为跟随者。
+
+所以短时间内可以有两个领导者，但同一任期里绝不会有两个。旧领导者不会造成危害，因为服务器会拒绝较旧任期的消息。</translation>
+    </message>
+    <message>
+        <source>The leader knows that a majority has this entry of its own term. So it is committed, and solid: it is never lost, since that majority votes for no candidate with an older log.
+
+The shape shows the three servers whose copies were counted first. The other replies are still on the way.
+
+The leader applies the command: its value of x is 3. Flotilla lists commits in leader_logs.db, which is no part of Raft.</source>
+        <translation>领导者得知多数派已有这个属于它自己任期的条目，因此提交，条目变为实心。它不会再丢失，因为这个多数派不会投票给日志更旧的候选者。
+
+色块表示最先统计到副本的三台服务器。其他回复还在路上。
+
+领导者应用这条命令，它的 x 变成 3。Flotilla 把已提交的条目列在 leader_logs.db 中，这个文件不属于 Raft。</translation>
+    </message>
+    <message>
         <source>The leader appends each command, a majority confirms it, the leader commits it, and the client gets its reply.
 
-Only an entry of the leader&apos;s own term is committed by counting. An older one could still be replaced, as lesson 8 shows. But a commit includes all earlier entries. So each new leader appends a no-op, to commit whatever its predecessors have left.</source>
+Only an entry of the leader&apos;s own term is committed by counting. An older one could still be overwritten by a candidate that wins with newer entries; lesson 8 shows how. But a commit includes all earlier entries. So each new leader appends a no-op, to commit whatever its predecessors have left.</source>
         <translation>领导者追加每条命令，多数派确认，领导者提交，客户端收到回复。
 
-只有领导者自己任期的条目才靠统计副本来提交。更旧的条目仍可能被替换，第 8 课会演示。不过一次提交也包含之前的所有条目。所以每个新领导者都追加一个 no-op，以提交前任留下的条目。</translation>
+只有领导者自己任期的条目才靠统计副本来提交。更旧的条目仍可能被凭更新条目当选的候选者覆盖，第 8 课会演示。不过一次提交也包含之前的所有条目。所以每个新领导者都追加一个 no-op，以提交前任留下的条目。</translation>
     </message>
 </context>
 <context>
