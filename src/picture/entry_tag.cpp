@@ -24,20 +24,24 @@ constexpr qreal kWidestCutWord = 3.1; ///< About five letters, without the ellip
 constexpr qreal kShortestLinkForTags = 3.2;
 
 /// Returns the first word of `sentence`, without quotes and final punctuation. A long word is cut.
+/// An ellipsis shows that more follows.
 QString firstWordOf(QStringView sentence)
 {
     if (sentence.size() > 2 && sentence.startsWith(u'"') && sentence.endsWith(u'"'))
         sentence = sentence.mid(1, sentence.size() - 2).trimmed();
     QStringView word = sentence.left(kLongestLabel);
+    const bool hasMoreWords = word.contains(u' ');
     word = word.left(word.indexOf(u' '));
     while (word.size() > 1 && QStringView(u",.:;!?\"").contains(word.back()))
         word.chop(1);
     while (word.size() > 1 && word.front() == u'"')
         word = word.mid(1);
-    if (roughWidthOf(word.toString()) <= kWidestFirstWord)
-        return word.toString();
+    if (word.isEmpty())
+        return {};
     // A script without spaces can end after any character, so it needs no ellipsis.
     const QString mark = isInUnspacedScript(word.front()) ? QString() : QStringLiteral("…");
+    if (roughWidthOf(word.toString()) <= kWidestFirstWord)
+        return word.toString() + (hasMoreWords ? mark : QString());
     const TextCuts cuts(word);
     qsizetype end = cuts.extendedToGraphemes({0, 1}).to;
     for (qsizetype at = end + 1; roughWidthOf(word.left(at).toString()) <= kWidestCutWord; ++at)

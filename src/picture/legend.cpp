@@ -5,6 +5,7 @@
 #include "picture/text.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace flotilla {
@@ -142,13 +143,13 @@ void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const
     };
     const auto wanted = std::ssize(items) - std::ranges::count(items, LegendItem::EntryTerm);
     auto parts = legendParts(drawing, items, rect, LegendBrevity::None, leader);
-    for (const LegendBrevity brevity : {LegendBrevity::Variables, LegendBrevity::Outlines}) {
-        if (countWithoutTerm(parts) == wanted)
-            break;
-        auto shorter = legendParts(drawing, items, rect, brevity, leader);
-        if (countWithoutTerm(shorter) > countWithoutTerm(parts))
-            parts = std::move(shorter);
-    }
+    // The term alone is no reason to shorten the words. Once they are short, it counts too.
+    const auto worth = [&](const auto &some) { return std::pair(countWithoutTerm(some), some.size()); };
+    if (countWithoutTerm(parts) < wanted)
+        for (const LegendBrevity brevity : {LegendBrevity::Variables, LegendBrevity::Outlines})
+            if (auto shorter = legendParts(drawing, items, rect, brevity, leader);
+                worth(shorter) > worth(parts))
+                parts = std::move(shorter);
     const qreal em = drawing.layout.readingSize;
     for (const LegendPart &part : parts) {
         const qreal sign = signWidth(part.item, em);

@@ -23,7 +23,7 @@ enum class LegendItem {
 };
 
 /// Draws the items that fit into the rectangle; earlier ones have priority. The words are shortened
-/// only if more items then fit. EntryTerm takes the room that is left, and shortens no other item.
+/// only if more items then fit. EntryTerm alone shortens no item while all others fit in full.
 /// `leader` names the leader whose matchIndex is shown, and may be empty.
 void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect,
                 const QString &leader = {});

@@ -17,7 +17,7 @@ ClusterLayout flowLayoutOf(const ClusterView &view)
     return stageLayoutOf(view, {0, 0, 1000, 595}, Theme::light(pinnedFont())).circle;
 }
 
-/// Returns what the token of `place` says, such as "Book +2"; "" if the message is no token.
+/// Returns what the token of `place` says, such as "Book… +2"; "" if the message is no token.
 QString tokenWords(const MessagePlace &place)
 {
     return (place.tag.text + u' ' + place.tag.more).trimmed();
@@ -232,9 +232,9 @@ private Q_SLOTS:
         QTest::newRow("a read") << "get x"
                                 << "get x";
         QTest::newRow("a sentence") << "Book seat 14A"
-                                    << "Book";
+                                    << "Book…";
         QTest::newRow("punctuation") << "\"Hello\", she said"
-                                     << "Hello";
+                                     << "Hello…";
         QTest::newRow("a long word") << "Transfer 100 euros"
                                      << "Trans…";
         QTest::newRow("Chinese") << "给小明转账一百元"
@@ -259,16 +259,16 @@ private Q_SLOTS:
             run.act(action(sendWithRepeat(run)));
             return figuresTo(run, run.follower()).join(u' ');
         };
-        QCOMPARE(figuresAfter([](const Match &) { return act::Heal{}; }), u"Book small");
+        QCOMPARE(figuresAfter([](const Match &) { return act::Heal{}; }), u"Book… small");
         QCOMPARE(figuresAfter([](const Match &first) { return act::Deliver{first}; }), u"small");
-        QCOMPARE(figuresAfter([](const Match &first) { return act::Drop{first}; }), u"Book");
-        QCOMPARE(figuresAfter([](const Match &) { return act::Net{true, {}}; }), u"Book Book");
+        QCOMPARE(figuresAfter([](const Match &first) { return act::Drop{first}; }), u"Book…");
+        QCOMPARE(figuresAfter([](const Match &) { return act::Net{true, {}}; }), u"Book… Book…");
         QCOMPARE(figuresAfter([](const Match &first) {
                      return act::Delay{first, Duration::millis(90)};
                  }),
-                 u"Book Book");
+                 u"Book… Book…");
         QCOMPARE(figuresAfter([](const Match &first) { return act::Duplicate{first}; }),
-                 u"Book small Book");
+                 u"Book… small Book…");
     }
 
     static void aDuplicateOfTheNetworkIsAToken()
@@ -278,7 +278,7 @@ private Q_SLOTS:
         run.act(act::Submit{Names::clientId(0), "Book a seat", run.leader()});
         while (figuresTo(run, run.follower()).isEmpty())
             run.run(1);
-        QCOMPARE(figuresTo(run, run.follower()).join(u' '), u"Book Book");
+        QCOMPARE(figuresTo(run, run.follower()).join(u' '), u"Book… Book…");
     }
 
     static void aCrashedServerGetsOneTokenUntilItIsBack()
@@ -321,7 +321,7 @@ private Q_SLOTS:
         QPainter painter(&sheet);
         paintMoving(painter, view, view.now, Theme::light(pinnedFont()), flowLayoutOf(view));
         painter.end();
-        for (const QString &word : {QStringLiteral("Book"), QStringLiteral("Pay")})
+        for (const QString &word : {QStringLiteral("Book…"), QStringLiteral("Pay…")})
             QCOMPARE(std::ranges::count(sheet.recorder.inks, word, &Ink::text), 4);
     }
 };
