@@ -363,6 +363,9 @@ private Q_SLOTS:
         QCOMPARE(textWithCommentsOf(
                      edited, QStringLiteral("# Exam\na: 1 # old\nb: 1\n// slow\nc: 1\n# Why?")),
                  u"# Exam\na: 1 2 # old\n// slow\nc: 1\n# Why?\nd: 1\n");
+        QCOMPARE(textWithCommentsOf(edited, QStringLiteral("# Exam\na: 1 # crashed\nc: 1")),
+                 u"# Exam\na: 1 2\nc: 1\nd: 1\n");
+        QCOMPARE(textWithCommentsOf(edited, QStringLiteral("// a: 1\n// c: 1")), textOf(edited));
     }
 
     void aKilledOrDisconnectedServerIsDown()

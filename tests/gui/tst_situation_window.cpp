@@ -6,6 +6,7 @@
 #include "practice/progress.h"
 
 #include <QClipboard>
+#include <QMimeData>
 #include <QFile>
 #include <QFileDialog>
 #include <QMenu>
@@ -48,6 +49,15 @@ private Q_SLOTS:
         clickCell(desk, 1, 2);
         desk.press(Qt::Key_2);
         QCOMPARE(logsIn(desk), u"# From the exam;a: 1 2;b: 1 2;c: 1");
+    }
+
+    void anEmptyClipboardPastesNothing()
+    {
+        PracticeDesk desk;
+        paste(desk, "a: 1 2\nb: 1");
+        QGuiApplication::clipboard()->setMimeData(std::make_unique<QMimeData>().release());
+        desk.shown<QPlainTextEdit>("logsEdit")->paste();
+        QCOMPARE(logsIn(desk), u"a: 1 2;b: 1");
     }
 
     void answersWithEachKeystroke()

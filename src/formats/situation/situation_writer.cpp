@@ -94,14 +94,24 @@ QString textWithCommentsOf(const Situation &situation, const QString &oldText)
     static const QRegularExpression comment(QStringLiteral(R"((?:^|\s)(?:#(?!\d)|//).*)"));
     const QString plain = textOf(situation);
     QStringList rows = plain.split(u'\n', Qt::SkipEmptyParts);
+    QList<ClassifiedWord> words;
+    (void)readSituation(oldText, &words);
     QStringList lines;
+    qsizetype end = -1;
     for (const QString &line : oldText.split(u'\n')) {
-        const QRegularExpressionMatch remark = comment.match(line);
-        const QString body = line.left(remark.capturedStart()).trimmed();
-        if (body.isEmpty() && remark.hasMatch())
+        end += line.size() + 1;
+        QString remark = comment.match(line).captured();
+        const QString body = line.chopped(remark.size()).trimmed();
+        // A comment that was read, such as "# crashed", is now among the rows.
+        if (std::ranges::any_of(words, [&](const ClassifiedWord &word) {
+                return word.role != ClassifiedWord::Role::Problem && word.at >= end - remark.size()
+                       && word.at < end;
+            }))
+            remark.clear();
+        if (body.isEmpty() && !remark.isEmpty())
             lines << line;
         else if (!rows.isEmpty() && body.section(u':', 0, 0) == rows.front().section(u':', 0, 0))
-            lines << rows.takeFirst() + remark.captured();
+            lines << rows.takeFirst() + remark;
     }
     const QString text = (lines + rows).join(u'\n') + u'\n';
     const auto reading = readSituation(text);

@@ -49,6 +49,13 @@ QString LogsEdit::meaningAt(int position) const
     return tr("This cannot be read");
 }
 
+/// Qt 6.4 crashes if the clipboard has no format at all.
+void LogsEdit::insertFromMimeData(const QMimeData *source)
+{
+    if (canInsertFromMimeData(source))
+        QPlainTextEdit::insertFromMimeData(source);
+}
+
 bool LogsEdit::viewportEvent(QEvent *event)
 {
     if (event->type() != QEvent::ToolTip || m_classifiedWords.isEmpty())

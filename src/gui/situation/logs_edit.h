@@ -23,6 +23,7 @@ public:
 
 protected:
     bool viewportEvent(QEvent *event) override;
+    void insertFromMimeData(const QMimeData *source) override;
 
 private:
     void highlightWords();
