@@ -16047,6 +16047,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <source>Cut it the other way</source>
         <translation>反向断开</translation>
     </message>
+    <message>
+        <source>%1 crashes first, since its heartbeats would restart all election timers.</source>
+        <translation>%1 先崩溃，因为它的心跳会重置所有选举计时器。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AdviceBox</name>

@@ -87,19 +87,23 @@ void MainWindow::makeStage()
         side().choose(CommandId::ShowDisk);
         static_cast<DiskPanel *>(side().panel(CommandId::ShowDisk))->showLedger();
     });
+    connect(m_acts, &Acts::noticeRequested, this,
+            [this](const QString &text) { m_messages->tell(MessageBar::Tone::Note, text); });
     auto *cut = new CutTool(canvas);
     dressAsStage(cut);
-    m_commands->when(CommandId::Partition, this, [this, cut] {
+    const QString cancelled = tr("Partition is cancelled, and has cut no link.");
+    m_commands->when(CommandId::Partition, this, [this, cut, cancelled] {
         on(CommandId::ShowSpacetime).setChecked(false);
+        if (m_messages->text() == cancelled)
+            m_messages->hide();
         cut->open();
     });
     connect(cut, &CutTool::closed, this, [this] {
         if (!isTypedIn(focusWidget()))
             focusStage();
     });
-    connect(cut, &CutTool::abandoned, this, [this] {
-        m_messages->tell(MessageBar::Tone::Note, tr("Partition is cancelled, and has cut no link."));
-    });
+    connect(cut, &CutTool::abandoned, this,
+            [this, cancelled] { m_messages->tell(MessageBar::Tone::Note, cancelled); });
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
     m_stage = new StageController(m_session, m_selection, m_opener, lesson, canvas);

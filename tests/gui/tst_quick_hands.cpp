@@ -369,6 +369,7 @@ private Q_SLOTS:
         QCOMPARE(desk.view().inFlight.size(), 4U);
         desk.give(CommandId::AlignTimers);
         QVERIFY(desk.view().leader() == nullptr);
+        QVERIFY(desk.notice().text().contains(u"crashes first"));
         desk.give(CommandId::UndoAct);
         QVERIFY(desk.view().leader() != nullptr);
         desk.give(CommandId::AlignTimers);

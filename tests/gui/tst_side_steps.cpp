@@ -51,6 +51,8 @@ private Q_SLOTS:
         m_user->command(CommandId::Partition);
         QVERIFY(m_user->pressButton(QStringLiteral("Play")));
         QVERIFY(m_user->notice("messageBar").contains(u"cancelled"));
+        m_user->command(CommandId::Partition);
+        QCOMPARE(m_user->notice("messageBar"), QString());
     }
 
     void copyInEventsTakesTheHighlightedStep()

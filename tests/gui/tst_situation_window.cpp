@@ -6,10 +6,10 @@
 #include "practice/progress.h"
 
 #include <QClipboard>
-#include <QMimeData>
 #include <QFile>
 #include <QFileDialog>
 #include <QMenu>
+#include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
 

@@ -237,10 +237,14 @@ void Acts::connectCluster()
             act(furtherClient(m_session->shown()));
     });
     m_commands->when(CommandId::AlignTimers, this, [this] {
-        if (const auto actions = splitVoteAfterCrash(m_session->shown()))
-            m_session->actAll(*actions);
-        else
-            refuseSplitVote(actions.error().message);
+        const auto actions = splitVoteAfterCrash(m_session->shown());
+        if (!actions)
+            return refuseSplitVote(actions.error().message);
+        if (const auto *crash = std::get_if<act::Crash>(&actions->front()))
+            Q_EMIT noticeRequested(
+                tr("%1 crashes first, since its heartbeats would restart all election timers.")
+                    .arg(nameOf(*view(), crash->server)));
+        m_session->actAll(*actions);
     });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
     m_commands->when(CommandId::UndoAct, this, [this] { m_session->undo(); });

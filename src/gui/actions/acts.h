@@ -37,6 +37,8 @@ Q_SIGNALS:
     void resizeRequested(int by);
     /// Someone wants to type a command for that server.
     void submitHereRequested(flotilla::NodeId server);
+    /// Emitted when a command has done more than its name and the headline say.
+    void noticeRequested(const QString &text);
 
 private:
     void showFrame(const Snapshot &snapshot);
