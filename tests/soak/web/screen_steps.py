@@ -85,7 +85,7 @@ def double_click_export(window: Window) -> None:
     window.browser.double_click(button["x"], button["y"])
     window.wait_for_words("Downloaded as")
     window.browser.wait("end of all exports", "!find('errandDialog')")
-    window.settled("Export", "find('', 'Export…')")
+    window.browser.wait("end of the dialog", "!find('', 'Export…')")
     assert window.browser.run("saved.length") == 1
 
 
