@@ -23,6 +23,13 @@ if(WIN32) # MinGW frees a thread's JIT stack before its destructor runs (GCC bug
     list(APPEND test_environment QT_FORCE_STDERR_LOGGING=1) # otherwise the messages of tests go to a debugger
 endif()
 
+if(FLOTILLA_SANITIZE STREQUAL "thread")
+    add_library(plain_fork MODULE build/plain_fork.cpp)
+    target_link_libraries(plain_fork PRIVATE ${CMAKE_DL_LIBS})
+    set_target_properties(plain_fork PROPERTIES AUTOMOC OFF AUTOUIC OFF UNITY_BUILD OFF)
+    list(APPEND test_environment "LD_PRELOAD=$<TARGET_FILE:plain_fork>")
+endif()
+
 # Every thread of a test and of the programs that it starts has 512 KB of stack, as on macOS.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT FLOTILLA_SANITIZE)
     find_program(PRLIMIT prlimit REQUIRED)
