@@ -189,8 +189,9 @@ async function start() {
             WebAssembly.instantiateStreaming(program, imports)
                 .then(({instance, module}) => done(instance, module), fail);
         },
-        onReloadTarget(target) {
-            finishStart();
+        onReloadTarget(target, hasRun) {
+            if (hasRun)
+                finishStart();
             sessionStorage.setItem(keyOfReloadTarget(), target);
         },
         onFullScreenWanted: isWanted => setFullScreen(module, isWanted),

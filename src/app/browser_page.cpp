@@ -80,9 +80,9 @@ void showInPage(MainWindow &window)
     forwardFullScreenRequests(window.commands()[CommandId::FullScreen]);
     loadWholeFontOnDemand(window.appearance());
     QObject::connect(window.trackReloadTarget(), &ReloadTracker::changed, &window,
-                     [](const ReloadTarget &target) {
+                     [](const ReloadTarget &target, bool hasRun) {
                          emscripten::val::module_property("onReloadTarget")(
-                             target.toText().toStdString());
+                             target.toText().toStdString(), hasRun);
                      });
     window.showMaximized();
 }

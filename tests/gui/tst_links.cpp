@@ -188,6 +188,21 @@ private Q_SLOTS:
         QCOMPARE(KeptWork::instance().items()[progress::userEnteredLogsKey()].text, edited);
     }
 
+    /// On a busy computer, the editor takes keys before the session has opened its first run.
+    void aReloadHasLogsThatWereTypedBeforeTheFirstRun()
+    {
+        cleanup();
+        m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), MainWindow::Begin{});
+        QSignalSpy changes(m_window->trackReloadTarget(), &ReloadTracker::changed);
+        m_window->show();
+        m_window->practice().openLogEditor(QStringLiteral("Oslo: 1"));
+        logsEdit()->appendPlainText(QStringLiteral("Rome: 1 9"));
+        QVERIFY(!changes.isEmpty());
+        QCOMPARE(changes.last()[0].value<ReloadTarget>().logs.value_or(EditedLogs{}).text,
+                 u"Oslo: 1\nRome: 1 9");
+        QVERIFY(!changes.last()[1].toBool());
+    }
+
     void saysWhatAReloadHasNotKept_data()
     {
         QTest::addColumn<QString>("name");

@@ -29,7 +29,8 @@ ReloadTracker::ReloadTracker(SessionLink *session, const RunOpener *opener,
     connect(session, &SessionLink::switched, this, [this](const Snapshot &, bool isOtherRun) {
         if (!isOtherRun)
             return;
-        ++m_openedRuns;
+        if (++m_openedRuns == 1)
+            m_emitted.reset();
         m_hasActed = false;
         m_hasPlayed = false;
         m_firstPage = 0;
@@ -55,7 +56,7 @@ void ReloadTracker::setShowsAssignment(bool showsAssignment)
 
 void ReloadTracker::update()
 {
-    if (m_openedRuns == 0)
+    if (m_openedRuns == 0 && !m_hasShownLogs)
         return;
     if (m_firstPage == 0)
         m_firstPage = m_lesson->shownPage();
@@ -63,7 +64,7 @@ void ReloadTracker::update()
     m_runTarget = targetOfRun().value_or(m_runTarget);
     const ReloadTarget target{m_runTarget.source, m_runTarget.page, m_logs, lossWords()};
     if (std::exchange(m_emitted, target) != target)
-        Q_EMIT changed(target);
+        Q_EMIT changed(target, m_openedRuns > 0);
 }
 
 /// Returns a sentence about what a reload to m_runTarget would lose, or "" if it loses nothing.

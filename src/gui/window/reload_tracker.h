@@ -27,8 +27,9 @@ public:
     void setShowsAssignment(bool showsAssignment);
 
 Q_SIGNALS:
-    /// Emitted when the first run is shown, and then whenever the target changes.
-    void changed(const flotilla::ReloadTarget &target);
+    /// Emitted when the first run is shown, and then whenever the target changes. The log editor
+    /// can be used before that run is open; `hasRun` is false for those changes.
+    void changed(const flotilla::ReloadTarget &target, bool hasRun);
 
 private:
     void update();
