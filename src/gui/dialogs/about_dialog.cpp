@@ -44,7 +44,11 @@ QString sqliteVersion()
 QString compiler()
 {
 #if defined(__clang__)
-    return QStringLiteral("Clang " __clang_version__);
+    // __clang_version__ can end with a long address, which cannot be wrapped.
+    return QStringLiteral("Clang %1.%2.%3")
+        .arg(__clang_major__)
+        .arg(__clang_minor__)
+        .arg(__clang_patchlevel__);
 #elif defined(__GNUC__)
     return QStringLiteral("GCC " __VERSION__);
 #elif defined(_MSC_VER)

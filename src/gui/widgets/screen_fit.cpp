@@ -129,6 +129,12 @@ void fitToScreen(QWidget *window)
         window->testAttribute(Qt::WA_Mapped) || window->testAttribute(Qt::WA_Moved);
     const QWidget *onScreen =
         isPlaced || window->parentWidget() == nullptr ? window : window->parentWidget();
+    if (window->screen() != onScreen->screen()) {
+        // Qt 6.12 resets a hidden window to its minimum size when it changes the screen.
+        const QSize size = window->size();
+        window->setScreen(onScreen->screen());
+        window->resize(size);
+    }
     const QRect room = onScreen->screen()->availableGeometry() - kWindowFrameMargins;
     const QSize wanted = unscrolledSizeOf(*window, room.width());
     if (window->width() > room.width() || wanted.height() > room.height())
