@@ -20,8 +20,8 @@ def send_composed_word(window: Window) -> None:
     browser.tell_chromium("Input.imeSetComposition", text="world", selectionStart=5, selectionEnd=5)
     button = window.wait("submitButton")
     browser.click(button["x"], button["y"], "touch")
+    window.wait("submitEdit", condition="part.value == ''")  # until then, look() also has the field's own text
     window.wait("storyView", condition="flotilla.look().includes('hello world')")
-    assert window.wait("submitEdit")["value"] == ""
 
 
 def write_chinese(window: Window) -> None:
