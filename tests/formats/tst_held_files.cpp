@@ -102,6 +102,20 @@ private Q_SLOTS:
 #endif
     }
 
+    /// The system takes the first bytes of the write without an error.
+    void aDiskThatFillsDuringAWriteIsNamed()
+    {
+#ifdef Q_OS_UNIX
+        for (const qsizetype size : {300, 300'000}) {
+            const auto saved = [&] {
+                const test::FullDisk full(100);
+                return saveFile(m_file, QByteArray(size, 'x'));
+            }();
+            QCOMPARE(whyUnsaved(saved), qt_error_string(EFBIG));
+        }
+#endif
+    }
+
     void replacesAFileThatIsScanned()
     {
         const Scanner scanner(m_file);

@@ -86,6 +86,14 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return why.endsWith(u'.') ? why.chopped(1) : why;
 }
 
+/// Returns the reason why a write to the open `file` has failed. Qt has no reason if the system took
+/// a part of the bytes, as it does when the disk fills. So this function writes once more.
+[[nodiscard]] inline QString whyWriteFailed(QFileDevice &file)
+{
+    const QString why = whyUnwritten(file);
+    return !file.isWritable() || (file.write("\n") == 1 && file.flush()) ? why : whyUnwritten(file);
+}
+
 /// Writes the file `name` atomically: after a failure, the old file is unchanged. `write` produces
 /// the content and returns false if it fails. `write` may be called several times if another
 /// program has locked the file. The error message is just the reason, without the file name.
@@ -104,7 +112,9 @@ inline void syncPath([[maybe_unused]] const QString &path)
             return true;
         }
 #endif
-        saved = isWritten && file.commit() ? Result<Done>(Done{}) : fileError(whyUnwritten(file));
+        saved = isWritten && file.commit()
+                    ? Result<Done>(Done{})
+                    : fileError(isWritten ? whyUnwritten(file) : whyWriteFailed(file));
         return file.error() != QFileDevice::RenameError;
     });
     return saved;
@@ -183,7 +193,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
     QFile stream(name);
     if (openOutput(stream) && write(stream) && stream.flush())
         return Done{};
-    return fileError(whyUnwritten(stream));
+    return fileError(whyWriteFailed(stream));
 }
 
 [[nodiscard]] inline Result<Done> saveOrStream(const QString &name, const QByteArray &content)
