@@ -37,8 +37,8 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
       m_session(new SessionLink(this)), m_commands(new Commands(this)),
       m_selection(new Selection(this)), m_acts(new Acts(m_session, m_commands, m_selection, this)),
       m_opener(new RunOpener(m_session, std::move(book), std::move(begin), this)),
-      m_cursor(new TimeCursor(this)), m_bin(new BranchBin(m_session)),
-      m_bookmarks(new Bookmarks(m_session, this)), m_messages(new MessageBar(this))
+      m_cursor(new TimeCursor(this)), m_bookmarks(new Bookmarks(m_session, this)),
+      m_messages(new MessageBar(this)), m_bin(new BranchBin(m_session, m_messages))
 {
     m_ui->setupUi(this);
     m_messages->setObjectName(QStringLiteral("messageBar"));
@@ -76,6 +76,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     m_ui->centre->addNotice(branchBar);
     connect(m_ui->centre, &WindowFrame::sideMoved,
             new BranchGuide(m_session, m_commands, m_bookmarks, branchBar), &BranchGuide::setCramped);
+    m_ui->centre->addNotice(m_opener->unstoredWork().makeNotice(this));
     connectProblemLog();
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_session, m_commands, m_selection, m_opener, this);

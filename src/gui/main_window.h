@@ -114,9 +114,9 @@ private:
     Acts *m_acts;
     RunOpener *m_opener;
     TimeCursor *m_cursor;
-    BranchBin *m_bin;
     Bookmarks *m_bookmarks;
     MessageBar *m_messages;
+    BranchBin *m_bin;
     SidePanel *m_side = nullptr;
     StageController *m_stage = nullptr;
     DiagramControl *m_diagram = nullptr;

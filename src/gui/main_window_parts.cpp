@@ -172,20 +172,8 @@ void MainWindow::makeBranches()
         }
     });
     connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
-    connect(m_side->branchesPanel(), &BranchesPanel::removeRequested, this, [this](int id) {
-        const BranchesPtr branches = m_session->live().branches;
-        const QString title = branchTitle(*branches->find(id));
-        const auto others = static_cast<int>(branches->withChildren(id).size()) - 1;
-        Q_EMIT m_session->setBranchDeletedRequested(id, true);
-        m_messages->tell(
-            MessageBar::Tone::Offer,
-            others == 0
-                ? tr("The branch “%1” is deleted.").arg(title)
-                : tr("The branch “%1” is deleted, and %n that started from it.", nullptr, others)
-                      .arg(title),
-            tr("Restore it"),
-            [this, id] { Q_EMIT m_session->setBranchDeletedRequested(id, false); });
-    });
+    connect(m_side->branchesPanel(), &BranchesPanel::removeRequested, m_session,
+            [this](int id) { Q_EMIT m_session->setBranchDeletedRequested(id, true); });
 }
 
 void MainWindow::makeBookmarks()

@@ -114,6 +114,7 @@ Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &ba
 
 void RunHistory::addAction(UserAction action)
 {
+    action.serial = ++m_lastSerial;
     m_undoableActions.push_back(std::move(action));
     m_redoStack.clear();
 }
@@ -138,7 +139,45 @@ void RunHistory::setBranchDeleted(int id, bool isDeleted)
         BranchFacts marked = *branch;
         marked.isDeleted = isDeleted;
         m_branches.change(marked);
+        std::erase_if(m_deletions, [id](const Deletion &one) { return one.branch == id; });
+        if (branches()->find(id)->isDeleted)
+            m_deletions.push_back({id, ++m_lastSerial});
     }
+}
+
+bool RunHistory::removeBranch(int id)
+{
+    const bool isRemoved = m_branches.remove(id);
+    std::erase_if(m_deletions,
+                  [this](const Deletion &one) { return branches()->find(one.branch) == nullptr; });
+    return isRemoved;
+}
+
+int RunHistory::branchToRestore() const
+{
+    const bool isLatest =
+        !m_deletions.empty()
+        && (!canUndo() || m_deletions.back().serial > m_undoableActions.back().serial);
+    return isLatest ? m_deletions.back().branch : 0;
+}
+
+bool RunHistory::undoDeletion()
+{
+    const int id = branchToRestore();
+    if (id == 0)
+        return false;
+    setBranchDeleted(id, false);
+    m_redoStack.push_back({{}, {.action = tr("delete the branch")}, id});
+    return true;
+}
+
+bool RunHistory::redoDeletion()
+{
+    if (!canRedo() || m_redoStack.back().restoredBranch == 0)
+        return false;
+    setBranchDeleted(m_redoStack.back().restoredBranch, true);
+    m_redoStack.pop_back();
+    return true;
 }
 
 Result<RunSwitch> RunHistory::planBranch(SessionCheckpoint from, BranchFacts facts) const
@@ -270,6 +309,8 @@ void RunHistory::commitRedo(SessionCheckpoint left)
         m_branches.change(branch);
     }
     m_redoStack.pop_back();
+    if (canUndo())
+        m_undoableActions.back().serial = ++m_lastSerial;
 }
 
 std::optional<RunSwitch::Undo> RunHistory::takeLastUndo()
@@ -292,7 +333,9 @@ void RunHistory::addToSnapshot(const Backend &backend, Snapshot &now)
     }
     if (parentEndCheckpoint())
         addParentDiffToSnapshot(*backend.engine(), now);
-    if (canUndo())
+    if (branchToRestore() != 0 && backend.can().repeats)
+        now.lastAct = tr("delete the branch");
+    else if (canUndo())
         now.lastAct = lastActionText(*backend.engine());
     if (canRedo())
         now.undoneAct = m_redoStack.back().undo.action;

@@ -62,8 +62,13 @@ public:
     void nameBranch(int id, const QString &name);
     /// Sets BranchFacts::isDeleted. Has no effect on the current branch and its ancestors.
     void setBranchDeleted(int id, bool isDeleted);
+    /// Restores a branch if its deletion is what Undo takes back next. Otherwise returns false.
+    bool undoDeletion();
+    /// Deletes a branch again if its restoration is what Redo takes back next. Otherwise returns
+    /// false.
+    bool redoDeletion();
     /// Removes a branch with its descendants. Returns false if the current branch is among them.
-    bool removeBranch(int id) { return m_branches.remove(id); }
+    bool removeBranch(int id);
 
     /// Plans a new branch that starts at `from`. Returns an error if the run has too many branches.
     [[nodiscard]] Result<RunSwitch> planBranch(SessionCheckpoint from, BranchFacts facts) const;
@@ -101,9 +106,18 @@ private:
     struct RedoEntry {
         SessionCheckpoint state; ///< The run before the Undo.
         RunSwitch::Undo undo;
+        /// If not 0, the Undo has only restored this branch, and `state` is empty.
+        int restoredBranch = 0;
+    };
+    struct Deletion {
+        int branch = 0;
+        std::size_t serial = 0; ///< See UserAction::serial.
     };
 
     // run_history.cpp
+    /// Returns the branch that the user has deleted last, if that was after the last click of the
+    /// current branch. Otherwise returns 0.
+    [[nodiscard]] int branchToRestore() const;
     /// Describes what Undo would take back. For a click, this is the scenario line of its main
     /// action. For a Repeat, it is a fixed phrase.
     [[nodiscard]] QString lastActionText(const Engine &engine) const;
@@ -124,6 +138,8 @@ private:
     /// The states that Redo can restore, with the latest Undo last. A new undoable action, a
     /// Repeat, or starting or choosing another branch clears the stack.
     std::vector<RedoEntry> m_redoStack;
+    std::vector<Deletion> m_deletions; ///< The branches that can be restored, the latest last.
+    std::size_t m_lastSerial = 0;
     BranchTree m_branches;
     std::vector<Mark> m_marks;
     /// The difference from the parent branch; empty until a snapshot needs it.

@@ -23,11 +23,12 @@ struct RunSwitch {
         bool showsForkPoint = false;
     };
     struct Undo {
-        BranchFacts branch; ///< The current branch before the Undo.
-        QString action;     ///< The undone action as a scenario line, or a description of a Repeat.
-        Instant at;         ///< The time of the action.
+        BranchFacts branch = {}; ///< The current branch before the Undo.
+        /// The undone action as a scenario line, or a description of a Repeat or a deletion.
+        QString action;
+        Instant at = {}; ///< The time of the action.
         /// The point before the action; empty if the timeline no longer reaches back that far.
-        std::optional<BranchPoint> point;
+        std::optional<BranchPoint> point = {};
         /// If the Undo takes back several commands submitted at the time `at`, their number minus
         /// one. It is 0 otherwise, and when a Repeat is undone.
         std::size_t furtherCommands = 0;

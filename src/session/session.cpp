@@ -25,8 +25,11 @@ constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
 } // namespace
 
-Session::Session(QObject *parent) : QObject(parent), m_frameTimer(new QTimer(this))
+Session::Session(QObject *parent)
+    : QObject(parent), m_frameTimer(new QTimer(this)), m_retryTimer(new QTimer(this))
 {
+    m_retryTimer->setSingleShot(true);
+    m_retryTimer->callOnTimeout(this, [this] { post([this] { retryWrites(); }); });
     m_frameTimer->setTimerType(Qt::PreciseTimer);
     connect(m_frameTimer, &QTimer::timeout, this, [this] {
         if (!backend())
@@ -86,6 +89,7 @@ Result<Done> Session::start(const RunSource &source)
     m_nextSnapshotSignal = SnapshotSignal::Opened;
     if (auto started = m_run->backend->start(); !started) {
         m_run.reset();
+        watchDueWrites();
         return started;
     }
     if (backend())
@@ -103,7 +107,7 @@ void Session::suspendOrEndRun()
         m_suspendedRuns.push_back(std::move(m_run));
     }
     m_run.reset();
-    std::erase_if(m_suspendedRuns, [](const auto &run) { return run->token.expired(); });
+    watchDueWrites();
 }
 
 Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
@@ -160,13 +164,7 @@ void Session::connectBackend(Backend *backend)
         session->beginRun(*session->m_run);
         session->update();
     });
-    later(&Backend::fileCheckDue, [](Session *session) {
-        if (!session->m_run->backend->checkFiles())
-            return;
-        session->m_pacer.restart();
-        session->applyQueuedActions(*session->m_run);
-        session->update();
-    });
+    later(&Backend::fileCheckDue, &Session::checkFiles);
     connect(backend, &Backend::logged, this, &Session::logged);
     connect(backend, &Backend::openingProgressed, this, &Session::openingProgressed);
     connect(backend, &Backend::changed, this, [this, isCurrent] {
@@ -299,6 +297,7 @@ void Session::update()
     if (!run.isInteractive)
         return;
     run.backend->setSpeed(currentSpeed(run));
+    watchDueWrites();
     run.resyncStepClock();
     const auto undo = run.history.takeLastUndo();
     if (m_nextSnapshotSignal == SnapshotSignal::Branched)

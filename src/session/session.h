@@ -127,6 +127,8 @@ public:
     /// both.
     void joinNextAction();
     void request(const BackendRequest &request);
+    /// Tries all failed writes again at once, also those of the servers' databases.
+    void storeNow();
     /// Confirms that the window has shown the last snapshot.
     void shown();
     /// Emits syncAnswered() after the earlier requests. If a snapshot is waiting for the window, it
@@ -134,13 +136,14 @@ public:
     void answerSyncRequest();
 
     /// Takes back the user's last click, and returns to the time before it. This needs
-    /// Capabilities::repeats. A click that still waits for a locked file is just dropped.
+    /// Capabilities::repeats. A click that still waits for a locked file is just dropped. If the
+    /// user has deleted a branch since the last click, that branch is restored instead.
     ///
     /// If the click started the current branch, the branch is removed too, unless it has a name or
     /// children. After such a removal, the run is at the end of the parent branch.
     void undo();
-    /// Restores the state that undo() has last replaced. Does nothing if the user has since
-    /// switched branches, or done something else that can be undone.
+    /// Reverses the last undo(). Does nothing if the user has since switched branches or acted on
+    /// the cluster.
     void redo();
     /// Starts a new branch at `point` of the history, and applies `action` in it. The script does
     /// not continue in the new branch. With `plays`, the run plays on after the action.
@@ -208,6 +211,9 @@ Q_SIGNALS:
     /// Emitted if the run cannot start or continue. start() and execute() return their own errors
     /// instead.
     void failed(const QString &message);
+    /// Emitted when an interactive run's record cannot be written, and with an empty `why` once all
+    /// are stored. `isOfCurrentRun` is false if only a suspended run is affected.
+    void unstoredChanged(const QString &why, bool isOfCurrentRun);
     void syncAnswered();
     void closed();
     // These signals forward the Backend signals of the same names. The session also emits logged()
@@ -248,6 +254,14 @@ private:
     void update();
     void sendSnapshotIfWindowReady();
     [[nodiscard]] Snapshot makeSnapshot();
+
+    // session_storing.cpp
+    /// Repairs or retries the current run's files, and continues a run that has waited for them.
+    void checkFiles();
+    void retryWrites();
+    /// Drops the suspended runs that are stored and no longer needed. Emits unstoredChanged(), and
+    /// plans the next retryWrites() if a write is still due.
+    void watchDueWrites();
 
     // session_actions.cpp
     void queueClick(const ClickQueue::Item &item);
@@ -309,11 +323,14 @@ private:
     std::vector<TraceSink *> m_sinks;
     Runner::Listener m_scriptListener;
     std::unique_ptr<SessionRun> m_run; ///< The current run; null if there is none.
-    /// Suspended runs, which can be reopened while their RunSource::token exists.
+    /// Suspended runs, which can be reopened while their RunSource::token exists. A run also stays
+    /// here while one of its writes is due.
     std::vector<std::unique_ptr<SessionRun>> m_suspendedRuns;
     std::deque<std::function<void()>> m_postedCalls;
     bool m_isInPostedCall = false;
     QTimer *m_frameTimer; ///< Triggers the frames. It is stopped while the session is idle.
+    QTimer *m_retryTimer; ///< Triggers retryWrites(). It runs only while a write is due.
+    std::pair<QString, bool> m_unstored; ///< The last arguments of unstoredChanged().
     Pacer m_pacer;
     bool m_isPlaying = false;
     bool m_isUserChoosing = false;

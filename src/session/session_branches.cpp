@@ -104,6 +104,8 @@ void Session::undo()
         // If the last click still waits for a locked file, it is enough to drop it from the queue.
         if (run.waitsForLockedFile() && !run.clicks.isEmpty())
             run.clicks.dropLastClick();
+        else if (run.history.undoDeletion())
+            storeBranches(run);
         else if (run.history.canUndo())
             switchTo(run, run.history.planUndo(*run.backend, run.driver));
     });
@@ -112,7 +114,9 @@ void Session::undo()
 void Session::redo()
 {
     postForCurrentRun([this](SessionRun &run) {
-        if (run.history.canRedo())
+        if (run.history.redoDeletion())
+            storeBranches(run);
+        else if (run.history.canRedo())
             switchTo(run, run.history.planRedo());
     });
 }

@@ -21,6 +21,8 @@ struct UserAction {
     /// If this entry stands for Session::repeatLaterActions(), the state of the branch before that
     /// call. Otherwise null.
     SessionCheckpointPtr checkpointBeforeRepeat = {};
+    /// Orders the user's clicks and deletions of branches in time; 0 for a loaded action.
+    std::size_t serial = 0;
 };
 
 /// A saved state of a run, from which a session can continue. A back end without

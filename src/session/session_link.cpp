@@ -100,6 +100,7 @@ void SessionLink::enableSyncRequests()
     awaits(&SessionLink::storyStepRequested, false);
     awaits(&SessionLink::stepEndRequested, false);
     awaits(&SessionLink::setBranchDeletedRequested, false);
+    awaits(&SessionLink::storeNowRequested, false);
     awaits(&SessionLink::undoRequested, true);
     awaits(&SessionLink::redoRequested, true);
     awaits(&SessionLink::branchRequested, true);

@@ -91,6 +91,7 @@ Q_SIGNALS:
     void storyStepRequested();
     void stepEndRequested();
     void syncRequested();
+    void storeNowRequested();
     void speedRequested(double speed);
     void speedSuggested(double speed);
     void followRequested(bool follows);
@@ -151,6 +152,7 @@ Q_SIGNALS:
     void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
                             const flotilla::Names &names);
     void failed(const QString &message);
+    void unstoredChanged(const QString &why, bool isOfCurrentRun);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);
     void saved(const QString &file);

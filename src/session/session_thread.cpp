@@ -47,6 +47,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::storyStepRequested, &Session::playStoryStep);
     pass(&SessionLink::stepEndRequested, &Session::finishStoryStep);
     pass(&SessionLink::syncRequested, &Session::answerSyncRequest);
+    pass(&SessionLink::storeNowRequested, &Session::storeNow);
     pass(&SessionLink::speedRequested, &Session::setSpeed);
     pass(&SessionLink::speedSuggested, &Session::suggestSpeed);
     pass(&SessionLink::joinNextActionRequested, &Session::joinNextAction);
@@ -88,6 +89,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::nothingRepeated, &SessionLink::nothingRepeated);
     show(&Session::memberChangeFailed, &SessionLink::memberChangeFailed);
     show(&Session::failed, &SessionLink::failed);
+    show(&Session::unstoredChanged, &SessionLink::unstoredChanged);
     show(&Session::staysDown, &SessionLink::staysDown);
     show(&Session::printed, &SessionLink::printed);
     show(&Session::saved, &SessionLink::saved);

@@ -257,6 +257,17 @@ private Q_SLOTS:
         QCOMPARE(commitsOf(directory.ledgerFile()), commits);
     }
 
+    void aRunWithAnActionAtTimeZeroKeepsItsFolder()
+    {
+        open(QStringLiteral("flag"), folder());
+        m_window->session().act(act::Crash{Names::serverId(3)});
+        QTRY_VERIFY(!live().view->servers[3].up);
+        m_window->opener().openPlain(3, 1);
+        QTRY_COMPARE(servers(), 3);
+        QVERIFY(RunDirectory(folder()).hasActions());
+        QVERIFY(m_window->opener().canGoBack());
+    }
+
     /// Otherwise "Back to your run" would write the older state over the newer one.
     void aFolderIsNeverTwoRuns()
     {

@@ -204,11 +204,11 @@ private Q_SLOTS:
         playAWhile();
         m_window->close();
         QVERIFY(m_window->isVisible());
-        auto *box = m_window->findChild<QMessageBox *>();
-        box->button(QMessageBox::Cancel)->click();
+        const auto asked = [this] { return m_window->findChild<QMessageBox *>(); };
+        QTRY_VERIFY(asked());
+        asked()->button(QMessageBox::Cancel)->click();
         QVERIFY(m_window->isVisible());
         m_window->close();
-        const auto asked = [this] { return m_window->findChild<QMessageBox *>(); };
         QTRY_VERIFY(asked() && asked()->isVisible());
         asked()->button(QMessageBox::Discard)->click();
         QVERIFY(!m_window->isVisible());

@@ -36,7 +36,6 @@ void leaveRun(const QString &folder, const std::string &word)
     const RunSetup begun = clusterOf(3, 1);
     RealRun run(begun, inFolder(folder));
     Journal journal;
-    journal.onFailure = [](const Error &error) { qFatal("%s", error.message.c_str()); };
     journal.open(RunDirectory(folder), begun);
     QVERIFY(journal.rewrite(*run.cluster));
     elect(*run.cluster, S1);
@@ -209,7 +208,7 @@ private Q_SLOTS:
         QVERIFY(!directory().create(setupOfLines("cluster S2 S3 S1")));
         MemberList list = *directory().memberList();
         std::swap(list.servers.front(), list.servers.back());
-        directory().setMemberList(list);
+        QVERIFY(directory().setMemberList(list));
 
         QCOMPARE(servers(), QStringLiteral("S3S2S1")); // servers.txt
         QVERIFY(QFile::remove(m_folder->filePath(QStringLiteral("servers.txt"))));
@@ -249,18 +248,15 @@ private Q_SLOTS:
         QVERIFY(run.lastPlayed.isValid());
     }
 
-    void aJournalReportsOneFailureAndRecovers()
+    void aJournalReportsAFailureAndRecovers()
     {
         const RunDirectory missing(m_folder->filePath(QStringLiteral("missing")));
         PureEngine engine(clusterOf(3));
         QVERIFY(engine.start());
-        int failures = 0;
         Journal journal;
-        journal.onFailure = [&failures](const Error &) { ++failures; };
         QVERIFY(journal.append(engine) && journal.announce(engine)); // without a directory
         journal.open(missing, clusterOf(3));
         QVERIFY(!journal.rewrite(engine) && !journal.append(engine));
-        QCOMPARE(failures, 1);
         QVERIFY(QString::fromStdString(journal.error().message).startsWith(missing.journalFile()));
         QVERIFY(QDir().mkdir(missing.path()));
         perform(engine, act::Crash{S1});

@@ -309,15 +309,36 @@ bool FileCommands::mayClose()
 {
     const bool needsTrace =
         m_hasUnsavedActions && !m_opener->isOpening() && needsTraceToBeKept(m_session->live());
-    if (m_closing == Closing::Yes || (!needsTrace && !m_opener->isOnlyInMemory()))
+    UnstoredWork &unstored = m_opener->unstoredWork();
+    const bool isUnstored = m_opener->isOnlyInMemory() || !unstored.why().isEmpty();
+    const bool hasRetried = m_closing == Closing::AfterRetry;
+    if (hasRetried)
+        m_closing = Closing::No;
+    if (m_closing == Closing::Yes || (!needsTrace && !isUnstored))
         return true;
-    auto *box =
-        new QMessageBox(QMessageBox::Warning, tr("This run is not on the disk"),
-                        needsTrace ? tr("An etcd run ends with the window, and cannot be continued. "
-                                        "Save its trace to look at it again.")
-                                   : tr("The run is only in memory, because its files could not be "
-                                        "written. If you close the window now, it is lost."),
-                        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, m_window);
+    if (isUnstored && !hasRetried) {
+        unstored.retry([this] {
+            m_closing = Closing::AfterRetry;
+            m_window->close();
+        });
+        return false;
+    }
+    QString text = tr("An etcd run ends with the window, and cannot be continued. Save its trace "
+                      "to look at it again.");
+    QMessageBox::StandardButtons buttons =
+        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel;
+    if (m_opener->isOnlyInMemory()) {
+        text = tr("The run is only in memory, because its files could not be written. If you close "
+                  "the window now, it is lost.");
+    } else if (!needsTrace) {
+        text = tr("Your last changes are not stored: %1. If you close the window now, they are "
+                  "lost. To keep them, cancel and free some space.")
+                   .arg(unstored.why());
+        buttons.setFlag(QMessageBox::Save, unstored.isOfCurrentRun());
+    }
+    auto *box = new QMessageBox(QMessageBox::Warning, tr("This run is not on the disk"), text,
+                                buttons, m_window);
+    box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box, &QMessageBox::buttonClicked, this, [this, box](QAbstractButton *button) {
         const QMessageBox::StandardButton choice = box->standardButton(button);

@@ -118,7 +118,8 @@ private:
     QString m_savedName;
     QString m_unsavedParts;           ///< of the run that is being saved
     bool m_hasUnsavedActions = false; ///< of the user, in a run that only a trace can keep
-    enum class Closing { No, WhenSaved, Yes };
+    /// AfterRetry: the failed writes have just been tried again, so mayClose() may ask.
+    enum class Closing { No, AfterRetry, WhenSaved, Yes };
     Closing m_closing = Closing::No;
 };
 

@@ -27,7 +27,9 @@ bool isStoredIn(const LoadedRun &run, const QString &folder)
 } // namespace
 
 RunOpener::RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent)
-    : QObject(parent), m_session(session), m_book(std::move(book)), m_begin(std::move(begin))
+    : QObject(parent), m_session(session), m_notes(new RunNotes(this)),
+      m_unstored(new UnstoredWork(session, m_notes, this)), m_book(std::move(book)),
+      m_begin(std::move(begin))
 {
     connect(session, &SessionLink::speedRequested, this, [this](double speed) {
         if (!m_snapshot.can.isRealTime() && std::exchange(m_speed, speed) != speed)
@@ -116,10 +118,10 @@ bool RunOpener::hasUnplayedRun(const QString &folder) const
     if (m_state == State::None || !isStoredIn(m_run, folder))
         return RunDirectory(folder).isUnplayed() && DataFolder::isFree(folder);
     if (!std::holds_alternative<NewRun>(m_run.source.run) || m_run.source.options.resume)
-        return (isOpening() || !m_isPlayed) && RunDirectory(folder).isUnplayed();
+        return (isOpening() || !m_hasChanged) && RunDirectory(folder).isUnplayed();
     // This window has begun it, so its presets and its script's bookmarks are no loss.
     const bool isPlain = m_run.source.script() == nullptr;
-    return isOpening() ? isPlain : !m_isPlayed && (!isPlain || m_run.bookmarks.empty());
+    return isOpening() ? isPlain : !m_hasChanged && (!isPlain || m_run.bookmarks.empty());
 }
 
 void RunOpener::openFirst()
@@ -231,7 +233,7 @@ void RunOpener::openAtPage(std::size_t page)
     if (!again.source.journalFolder.isEmpty())
         again.storage = LoadedRun::Storage::NewFolder;
     note();
-    m_isPlayed = false; // the run that is left is not worth keeping
+    m_isPlayed = m_hasChanged = false; // the run that is left is not worth keeping
     open(std::move(again));
 }
 
@@ -270,7 +272,7 @@ void RunOpener::openResized(std::size_t servers)
 bool RunOpener::keep()
 {
     const bool isTrace = !m_snapshot.traceFile.isEmpty();
-    if ((!isTrace && !m_isPlayed) || (isLesson() && m_snapshot.lesson->isOver))
+    if ((!isTrace && !m_hasChanged) || (isLesson() && m_snapshot.lesson->isOver))
         return false;
     Previous previous{m_run,
                       {},
@@ -279,7 +281,7 @@ bool RunOpener::keep()
                       : isLesson() ? tr("Back to the lesson")
                                    : tr("Back to the example"),
                       isOwn(),
-                      m_state == State::Open && isOnDisk()};
+                      m_state == State::Open && isOnDisk() && !m_unstored->isOfCurrentRun()};
     if (const auto *plan = std::get_if<NewRun>(&m_run.source.run))
         previous.run.begun = *plan;
     previous.run.source.run = KeptRun{};
@@ -405,33 +407,30 @@ void RunOpener::keepWayBack()
 bool RunOpener::showOpened(const Snapshot &opened)
 {
     if (m_superseded) {
-        const RunDirectory skipped(m_superseded->source.journalFolder);
-        // Another run was requested while this one was opening. Ignore a failure to write its
-        // run.ini, because the user has had no chance to change the run.
-        (void)skipped.create(m_superseded->setup);
-        (void)skipped.setTitle(m_superseded->title, m_superseded->hasOwnTitle);
+        // Another run was requested while this one was opening.
+        m_notes->begin(m_superseded->source.journalFolder, m_superseded->setup);
+        m_notes->setTitle(m_superseded->title, m_superseded->hasOwnTitle);
     }
     if (requestWaiting())
         return false;
     setState(State::Open);
-    m_isPlayed = false;
+    m_isPlayed = m_hasChanged = false;
+    m_openedActionCount = opened.acts;
     m_snapshot = {};
-    m_isUnnotedTold = false;
     // A record that could not be continued has been moved, and its bookmarks with it.
     if (const auto *recorded = std::get_if<RecordedRun>(&m_run.source.run);
         recorded && recorded->isStored)
-        m_run.bookmarks = directory().bookmarks();
+        m_run.bookmarks = m_notes->bookmarksOf(folder());
     const bool isKept = std::holds_alternative<KeptRun>(m_run.source.run);
     const std::vector<RunBookmark> earlier = m_run.bookmarks; // of a lesson that begins again
     for (const RunBookmark &mark : opened.bookmarksOfFile())
         if (!isKept && std::ranges::count(earlier, mark) == 0)
             m_run.bookmarks.push_back(mark);
-    const auto failure = directory().create(m_run.setup);
+    m_notes->begin(folder(), m_run.setup);
     name(m_run.title);
     if (m_run.view.speed)
         Q_EMIT m_session->speedRequested(*m_run.view.speed);
     tellOpened(opened);
-    tellUnnoted(failure);
     return true;
 }
 
@@ -454,7 +453,7 @@ bool RunOpener::failed(const QString &message)
     if (isOpening()) {
         setState(State::None);
         m_snapshot = {};
-        m_isPlayed = false;
+        m_isPlayed = m_hasChanged = false;
         notice.text = tr("The run cannot start: %1").arg(message);
         if (m_run.storage == LoadedRun::Storage::NewFolder)
             offer(tr("Run in memory"), [this] { openUnkept(); });
@@ -484,6 +483,7 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
         m_isPlayed = true;
         noteOpenLesson(snapshot.lesson ? snapshot.lesson->file : QString());
     }
+    m_hasChanged = m_hasChanged || m_isPlayed || snapshot.acts != m_openedActionCount;
     const auto isAtOpenedPoint = [this](const Snapshot &of) {
         return of.view && of.view->now == m_notice.point->at
                && (of.past || of.moment() == m_notice.point->moment);
@@ -523,19 +523,10 @@ void RunOpener::tell(const RunNotice &notice)
     Q_EMIT told(notice.tone, notice.text, notice.actionText, notice.action);
 }
 
-void RunOpener::tellUnnoted(const std::optional<Error> &failure)
-{
-    if (failure && !std::exchange(m_isUnnotedTold, true))
-        tell({MessageBar::Tone::Problem,
-              tr("The title and bookmarks of this run are not stored: %1. Free some space, or "
-                 "save the run in another place.")
-                  .arg(QString::fromStdString(failure->message))});
-}
-
 void RunOpener::name(const QString &title)
 {
     m_run.title = title;
-    tellUnnoted(directory().setTitle(title, m_run.hasOwnTitle));
+    m_notes->setTitle(title, m_run.hasOwnTitle);
     Q_EMIT titled(title);
 }
 
@@ -568,31 +559,30 @@ bool RunOpener::isOnlyInMemory() const
 {
     // Lessons and examples have no folder on purpose, also after the user has acted in them.
     const bool needsFolder = m_run.isUnkept || !m_run.source.journalFolder.isEmpty();
-    return m_isPlayed && !isOpening() && m_snapshot.can.repeats && needsFolder
+    return m_hasChanged && !isOpening() && m_snapshot.can.repeats && needsFolder
            && !m_snapshot.dataFolder.isEmpty() && !isOnDisk();
 }
 
 void RunOpener::note()
 {
     if (m_isPlayed && !isOpening() && m_snapshot.view && isOnDisk())
-        tellUnnoted(directory().setProgress(std::max(m_snapshot.view->now, Instant{1}),
-                                            {m_speed, m_wishes().moved}));
+        m_notes->setProgress(std::max(m_snapshot.view->now, Instant{1}),
+                             {m_speed, m_wishes().moved});
 }
 
 void RunOpener::noteView()
 {
     if (!isOpening() && m_snapshot.view && isOnDisk())
-        tellUnnoted(directory().setView({m_speed, m_wishes().moved}));
+        m_notes->setView({m_speed, m_wishes().moved});
 }
 
 void RunOpener::note(const std::vector<RunBookmark> &bookmarks)
 {
     if (isOpening())
         return;
-    m_isUnnotedTold = m_isUnnotedTold && bookmarks.size() <= m_run.bookmarks.size();
     const bool isEdited = !std::ranges::is_permutation(bookmarks, m_run.bookmarks);
     m_run.bookmarks = bookmarks;
-    tellUnnoted(directory().setBookmarks(bookmarks));
+    m_notes->setBookmarks(bookmarks);
     if (isEdited)
         Q_EMIT bookmarksEdited();
 }

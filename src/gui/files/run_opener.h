@@ -6,6 +6,8 @@
 #include "gui/files/reload_target.h"
 #include "gui/files/run_book.h"
 #include "gui/files/run_loader.h"
+#include "gui/files/run_notes.h"
+#include "gui/files/unstored_work.h"
 #include "picture/layout.h"
 #include "session/session_link.h"
 
@@ -55,6 +57,7 @@ public:
     static constexpr QLatin1StringView kDurabilityKey{"durability"};
 
     [[nodiscard]] const RunBook &book() const { return m_book; }
+    [[nodiscard]] UnstoredWork &unstoredWork() const { return *m_unstored; }
     [[nodiscard]] const Begin &begin() const { return m_begin; }
     [[nodiscard]] const QString &page() const { return m_begin.page; }
 
@@ -187,8 +190,6 @@ private:
     void keepWayBack();
     void setState(State state);
     void tell(const RunNotice &notice);
-    /// Tells the first failure to write the run's run.ini.
-    void tellUnnoted(const std::optional<Error> &failure);
     /// Makes the current run the one to go back to. Returns false if it is not worth keeping.
     bool keep();
     [[nodiscard]] bool isOwn() const;
@@ -199,11 +200,12 @@ private:
     /// Sends the request that has waited for the last answer. Returns false if there is none.
     bool requestWaiting();
     void name(const QString &title);
-    [[nodiscard]] RunDirectory directory() const { return RunDirectory(m_run.source.journalFolder); }
     [[nodiscard]] bool isOnDisk() const;
     [[nodiscard]] bool isLesson() const;
 
     SessionLink *m_session;
+    RunNotes *m_notes;
+    UnstoredWork *m_unstored;
     RunBook m_book;
     Begin m_begin;
     State m_state = State::None;
@@ -213,7 +215,9 @@ private:
     OpeningNotice m_notice;  ///< of the run that has opened last
     Snapshot m_snapshot;     ///< the last one, without its feed
     bool m_isPlayed = false; ///< time has run since the run was opened
-    bool m_isUnnotedTold = false;
+    /// True if time has run since the run was opened, or an action was done or undone.
+    bool m_hasChanged = false;
+    std::uint64_t m_openedActionCount = 0; ///< The run's actions when it was opened.
     bool m_isNamedFolderUsed = false; ///< Begin::dataFolder has been given to a run, or passed over
     QElapsedTimer m_sinceNoted;
     std::function<LayoutWishes()> m_wishes = [] { return LayoutWishes(); };

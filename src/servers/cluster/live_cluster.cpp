@@ -62,15 +62,15 @@ void LiveCluster::storeRunMetadata()
 {
     if (!m_folder)
         return;
-    m_folder->keepMembers(engine().names(), engine().setup().voters);
-    reportStoring(m_folder->keepDisks(engine()));
-    reportStoring(m_folder->keepOptions(engine()));
-}
-
-void LiveCluster::reportStoring(const Result<QString> &note)
-{
-    if (!note || !note->isEmpty())
-        Q_EMIT folderNoteRaised(note ? *note : QString::fromStdString(note.error().message));
+    const auto members = m_folder->keepMembers(engine().names(), engine().setup().voters);
+    QString why = members ? QString() : QString::fromStdString(members.error().message);
+    for (const auto &note : {m_folder->keepDisks(engine()), m_folder->keepOptions(engine())})
+        if (!note)
+            why = QString::fromStdString(note.error().message);
+        else if (!note->isEmpty())
+            Q_EMIT folderNoteRaised(*note);
+    if (std::exchange(m_whyMetadataUnstored, why).isEmpty() && !why.isEmpty())
+        Q_EMIT metadataFailed(why);
 }
 
 void LiveCluster::reportFolderFindings()
@@ -86,13 +86,10 @@ void LiveCluster::reportFolderFindings()
 void LiveCluster::noteAction(const Action &action)
 {
     Q_EMIT actionRecorded();
-    if (m_folder && std::holds_alternative<act::Disk>(action))
-        reportStoring(m_folder->keepDisks(engine()));
-    if (m_folder
-        && (std::holds_alternative<act::Set>(action) || std::holds_alternative<act::Net>(action)))
-        reportStoring(m_folder->keepOptions(engine()));
-    if (m_folder && std::holds_alternative<act::CreateServer>(action))
-        m_folder->keepMembers(engine().names(), engine().setup().voters);
+    if (std::holds_alternative<act::Disk>(action) || std::holds_alternative<act::Set>(action)
+        || std::holds_alternative<act::Net>(action)
+        || std::holds_alternative<act::CreateServer>(action))
+        storeRunMetadata();
 }
 
 } // namespace flotilla

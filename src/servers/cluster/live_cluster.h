@@ -55,6 +55,11 @@ public:
     /// Restarts the servers that crashed because they could not save, if they can save now. Call
     /// this often; it tries at most once per second.
     virtual void restartWhoCanSave() {}
+    /// Writes the list of servers, the server options and the disk options to the data folder. Does
+    /// nothing if there is no folder, or if the folder is temporary.
+    void storeRunMetadata();
+    /// Returns why the last storeRunMetadata() has failed, or "" if it has succeeded.
+    [[nodiscard]] const QString &whyMetadataUnstored() const { return m_whyMetadataUnstored; }
 
 Q_SIGNALS:
     /// Emitted after an action was applied. That action is then the last item of
@@ -70,8 +75,10 @@ Q_SIGNALS:
     /// server begins the run as crashed.
     void memoryLost(flotilla::NodeId server, const QString &why);
     /// Emitted with a message for the user about the data folder, for example when a changed file
-    /// was rewritten or the disk options cannot be stored.
+    /// was rewritten.
     void folderNoteRaised(const QString &what);
+    /// Emitted when storeRunMetadata() fails, unless the call before it has failed too.
+    void metadataFailed(const QString &why);
     /// Emitted when a connection reports that its send queue has grown or shrunk, so pressure() may
     /// have changed.
     void pressed();
@@ -88,9 +95,6 @@ protected:
     /// Returns the data folder, or nullptr while this cluster uses none.
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
-    /// Writes the list of servers, the server options and the disk options to the data folder. Does
-    /// nothing if there is no folder, or if the folder is temporary.
-    void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// Discards all checkpoints, so that checkpointAt() fails.
     void forgetCheckpoints() { m_checkpoints = {}; }
@@ -104,10 +108,10 @@ protected:
 
 private:
     void reportFolderFindings();
-    void reportStoring(const Result<QString> &note);
 
     std::shared_ptr<DataFolder> m_folder;
     Checkpoints m_checkpoints;
+    QString m_whyMetadataUnstored;
 };
 
 } // namespace flotilla

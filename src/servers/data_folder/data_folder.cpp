@@ -233,11 +233,11 @@ Result<QString> DataFolder::keepOptions(const Engine &run) const
     return m_temporary ? QString() : storeOptions(m_directory, run);
 }
 
-void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const
+Result<Done> DataFolder::keepMembers(const Names &names, const NodeSet &voters) const
 {
     if (m_temporary)
-        return; // it can't be resumed
-    m_directory.setMemberList(MemberList::of(m_cluster, names, voters));
+        return Done{}; // it can't be resumed
+    return m_directory.setMemberList(MemberList::of(m_cluster, names, voters));
 }
 
 } // namespace flotilla

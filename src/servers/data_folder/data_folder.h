@@ -65,7 +65,7 @@ public:
     /// in a temporary folder. Returns a note for the user, which is usually empty.
     [[nodiscard]] Result<QString> keepOptions(const Engine &run) const;
     /// Writes down who takes part, so that it is known even if a server's file is lost.
-    void keepMembers(const Names &names, const NodeSet &voters) const;
+    [[nodiscard]] Result<Done> keepMembers(const Names &names, const NodeSet &voters) const;
 
 private:
     DataFolder() = default;

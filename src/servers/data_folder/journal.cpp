@@ -313,10 +313,7 @@ bool Journal::failToWrite(const QString &why)
 
 bool Journal::fail(const QString &message)
 {
-    const bool isFirst = m_error.message.empty();
     m_error = {message.toStdString(), Fault::Environment};
-    if (isFirst && onFailure)
-        onFailure(m_error);
     return false;
 }
 

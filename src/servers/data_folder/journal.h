@@ -11,7 +11,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,9 +29,6 @@ namespace flotilla {
 /// error() has the cause.
 class Journal {
 public:
-    /// Called with the first write error after open(); may be empty.
-    std::function<void(const Error &)> onFailure;
-
     /// Sets the directory and the initial setup of the next run. Nothing is written yet.
     void open(RunDirectory directory, RunSetup begun);
     /// Sets the id of the current branch for a run that is loaded. The default is 1.

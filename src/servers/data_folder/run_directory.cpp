@@ -375,10 +375,12 @@ std::optional<MemberList> RunDirectory::memberList() const
     return MemberList::parse(file.readAll().toStdString());
 }
 
-void RunDirectory::setMemberList(const MemberList &list) const
+Result<Done> RunDirectory::setMemberList(const MemberList &list) const
 {
-    (void)replaceSettingsFile(filePath(stored_name::kMemberList),
-                              QByteArray::fromStdString(list.text()), memberList().has_value());
+    const auto replaced =
+        replaceSettingsFile(filePath(stored_name::kMemberList),
+                            QByteArray::fromStdString(list.text()), memberList().has_value());
+    return replaced ? Result<Done>(Done{}) : replaced.error();
 }
 
 Result<JournalledRun> RunDirectory::readJournal() const

@@ -136,9 +136,8 @@ public:
 
     /// Returns the content of servers.txt; empty if it is missing, unreadable or damaged.
     [[nodiscard]] std::optional<MemberList> memberList() const;
-    /// Replaces servers.txt. A failure is ignored, because the list has other sources, such as the
-    /// copies in the servers' files.
-    void setMemberList(const MemberList &list) const;
+    /// Replaces servers.txt.
+    [[nodiscard]] Result<Done> setMemberList(const MemberList &list) const;
 
     /// Replaces branches.ini, but does not create it for a single branch. Then deletes or renames
     /// the left-N.flotilla journals of deleted branches and of the branch that is now current. If

@@ -27,9 +27,8 @@ Result<QString> replaceSettingsFile(const QString &name, const QByteArray &lines
     });
     if (saved)
         return note;
-    return fileError(
-        QStringLiteral("%1 cannot be written (%2); after --resume, set its options again")
-            .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
+    return fileError(QStringLiteral("%1 cannot be written (%2)")
+                         .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
 }
 
 } // namespace flotilla

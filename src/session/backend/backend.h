@@ -105,6 +105,10 @@ public:
     /// written. Returns true if the caller should make a new report, for example because the files
     /// work again.
     virtual bool checkFiles() { return false; }
+    /// Returns why a write of the run's record or options is still due, or "" if none is.
+    [[nodiscard]] virtual QString whyUnstored() const { return {}; }
+    /// Tries the writes again that whyUnstored() reports. This works after suspend() too.
+    virtual void retryWrites() {}
     [[nodiscard]] virtual RealParts realParts() const { return {}; }
     /// Called when another run is opened and this run is kept for later. The back end pauses, and
     /// may release what the other run needs, such as files and ports.

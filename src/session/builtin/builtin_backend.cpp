@@ -39,12 +39,6 @@ BuiltInBackend::BuiltInBackend(RunSource source)
     m_source.options.timeline =
         m_source.isInteractive || m_source.settings.value(QStringLiteral("story")).toBool();
     connect(&m_fileCheckTimer, &QTimer::timeout, this, &BuiltInBackend::requestFileCheckIfDue);
-    m_journal.onFailure = [this](const Error &error) {
-        if (!m_filesProblem) // Otherwise the user has already been warned.
-            Q_EMIT warned(tr("%1. The run continues, but it is not stored: if the program crashes, "
-                             "the run is lost. Save the run before you close the window.")
-                              .arg(QString::fromStdString(error.message)));
-    };
 }
 
 BuiltInBackend::~BuiltInBackend()
@@ -74,11 +68,10 @@ void BuiltInBackend::suspend()
     if (!*m_suspendedState)
         if (auto again = replay(m_initialSetup, engine()->recording(), engine()->place()))
             m_suspendedState = {std::make_shared<const BuiltInCheckpoint>(std::move(again->state))};
-    m_journal.open(RunDirectory(), {});
     setEngine(nullptr);
     m_fileCheckTimer.stop();
     m_servers.reset();
-    m_folder.reset();
+    releaseFolderIfStored();
     m_clientPorts.reset();
     m_acceptsExternalClients = false;
 }
@@ -148,8 +141,10 @@ void BuiltInBackend::maintain()
     if (m_acceptsExternalClients)
         m_clientPorts->handOver(m_servers->cluster->engine());
     const bool isCheckDue = m_nextFileCheck.hasExpired();
-    if (isCheckDue)
+    if (isCheckDue) {
         checkFiles();
+        retryWrites();
+    }
     // An endless run discards its past after writing the journal. But each action is written at
     // once and restarts the journal's timer, so isDue() stays false under a steady load. An endless
     // run therefore also writes and discards at each file check.

@@ -50,6 +50,8 @@ public:
     void setSpeed(double speed) override;
     void maintain() override;
     bool checkFiles() override;
+    [[nodiscard]] QString whyUnstored() const override;
+    void retryWrites() override;
     [[nodiscard]] RealParts realParts() const override;
     void suspend() override;
     Result<Done> handle(const BackendRequest &request) override;
@@ -115,6 +117,8 @@ private:
     void updatePendingMarkerFile();
     void requestFileCheckIfDue();
     void repairJournalIfChanged();
+    /// Closes the journal and unlocks the folder of a suspended run, unless the journal is behind.
+    void releaseFolderIfStored();
     void reportFolderNote(const QString &note);
     void addFileStateToReport(BackendReport &report) const;
 
@@ -135,7 +139,7 @@ private:
 
     RunSource m_source;
     RunSetup m_initialSetup;
-    /// The open data folder; null while the run is suspended, and if the run has no folder.
+    /// The open data folder; null if the run has no folder, and once a suspended run is stored.
     std::shared_ptr<DataFolder> m_folder;
     Journal m_journal;
     bool m_didJournalWriteSucceed = true; ///< If false, a recent write to the journal failed.

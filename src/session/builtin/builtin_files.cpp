@@ -4,6 +4,7 @@
 #include "servers/cluster/cluster.h"
 #include "servers/data_folder/data_folder.h"
 #include "servers/sqlite/ledger_file.h"
+#include "sim/pure_engine.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -157,6 +158,38 @@ bool BuiltInBackend::checkFiles()
     if (checked && !m_filesProblem)
         repairJournalIfChanged();
     return m_filesProblem.has_value();
+}
+
+QString BuiltInBackend::whyUnstored() const
+{
+    if (!m_didJournalWriteSucceed)
+        return QString::fromStdString(m_journal.error().message);
+    return m_servers && !m_filesProblem ? m_servers->cluster->whyMetadataUnstored() : QString();
+}
+
+void BuiltInBackend::retryWrites()
+{
+    if (whyUnstored().isEmpty())
+        return;
+    if (!m_servers) {
+        if (!m_folder || !m_folder->reclaim())
+            return;
+        const PureEngine suspended(*(**m_suspendedState)->engine);
+        m_didJournalWriteSucceed = m_journal.append(suspended);
+        releaseFolderIfStored();
+    } else if (!m_filesProblem) { // Otherwise checkFiles() writes everything, in its order.
+        appendToJournal();
+        updatePendingMarkerFile();
+        m_servers->cluster->storeRunMetadata();
+    }
+}
+
+void BuiltInBackend::releaseFolderIfStored()
+{
+    if (!m_didJournalWriteSucceed && *m_suspendedState)
+        return;
+    m_journal.open(RunDirectory(), {});
+    m_folder.reset();
 }
 
 void BuiltInBackend::repairJournalIfChanged()

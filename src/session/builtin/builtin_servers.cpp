@@ -199,6 +199,8 @@ void BuiltInBackend::connectCluster(LiveCluster *cluster)
                 before += u'\n' + why;
             });
     connect(cluster, &LiveCluster::folderNoteRaised, this, &BuiltInBackend::reportFolderNote);
+    connect(cluster, &LiveCluster::metadataFailed, this,
+            [this](const QString &why) { Q_EMIT logged(why); });
     connect(cluster, &LiveCluster::strangerMet, this, &BuiltInBackend::reportRejectedConnection);
 }
 
