@@ -13,6 +13,7 @@
 #include "released/released.h"
 #include "session/session_thread.h"
 
+#include <QAbstractButton>
 #include <QClipboard>
 #include <QFileOpenEvent>
 #include <QInputDialog>
@@ -176,7 +177,8 @@ private Q_SLOTS:
         const QString edited = table + QStringLiteral("\nRome: 1 ");
         logsEdit()->setPlainText(table + u'\n');
         ReloadTarget target = m_target;
-        target.logs = {edited, target.logs.value_or(EditedLogs{{}, false}).isOwn};
+        target.logs = target.logs.value_or(EditedLogs{{}, false});
+        target.logs->text = edited;
         open({}, true, ReloadTarget::fromText(target.toText()));
         QCOMPARE(logsEdit()->toPlainText(), edited);
         QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("keepButton"))->isHidden());
@@ -186,6 +188,34 @@ private Q_SLOTS:
         QCOMPARE(logsEdit()->toPlainText(), u"Theirs: 1");
         QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("keepButton"))->isVisible());
         QCOMPARE(KeptWork::instance().items()[progress::userEnteredLogsKey()].text, edited);
+    }
+
+    void aReloadOfAnOlderTabKeepsTheStoredLogs()
+    {
+        m_window->practice().openLogEditor();
+        logsEdit()->setPlainText(QStringLiteral("Older: 1"));
+        const ReloadTarget older = m_target;
+        logsEdit()->setPlainText(QStringLiteral("Newer: 1 2"));
+        open({}, true, ReloadTarget::fromText(older.toText()));
+        QCOMPARE(logsEdit()->toPlainText(), u"Older: 1");
+        QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("keepButton"))->isVisible());
+        QCOMPARE(KeptWork::instance().items()[progress::userEnteredLogsKey()].text, u"Newer: 1 2");
+    }
+
+    void aReloadKeepsLogsThatAreNotStored()
+    {
+        m_window->practice().openLogEditor();
+        logsEdit()->setPlainText(QStringLiteral("Mine: 1"));
+        const QString table = QStringLiteral("S1: 1 1\nS2: 1 1\nS3: 1");
+        m_window->practice().openLogEditor(table);
+        m_window->findChildren<QAbstractButton *>(QStringLiteral("historyButton")).last()->click();
+        QTRY_VERIFY(isDemonstration(m_window->shown()));
+        reload();
+        QVERIFY(logsEdit()->isVisible() && logsEdit()->toPlainText() == table);
+        m_window->practice().leave();
+        reload();
+        QVERIFY(!logsEdit()->isVisible() && logsEdit()->toPlainText() == table);
+        QCOMPARE(KeptWork::instance().items()[progress::userEnteredLogsKey()].text, u"Mine: 1");
     }
 
     /// On a busy computer, the editor takes keys before the session has opened its first run.

@@ -12,6 +12,8 @@ constexpr QLatin1StringView kSource("source");
 constexpr QLatin1StringView kPage("page");
 constexpr QLatin1StringView kLogs("logs");
 constexpr QLatin1StringView kAreLogsOwn("areLogsOwn");
+constexpr QLatin1StringView kAreLogsShown("areLogsShown");
+constexpr QLatin1StringView kLogsEditedAt("logsEditedAt");
 constexpr QLatin1StringView kLoss("loss");
 } // namespace reload_key
 
@@ -25,6 +27,8 @@ QString ReloadTarget::toText() const
     if (logs) {
         object[reload_key::kLogs] = logs->text;
         object[reload_key::kAreLogsOwn] = logs->isOwn;
+        object[reload_key::kAreLogsShown] = logs->isShown;
+        object[reload_key::kLogsEditedAt] = logs->editedAt;
     }
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
@@ -37,7 +41,9 @@ ReloadTarget ReloadTarget::fromText(const QString &text)
                         .loss = object[reload_key::kLoss].toString()};
     if (object.contains(reload_key::kLogs))
         target.logs = {object[reload_key::kLogs].toString(),
-                       object[reload_key::kAreLogsOwn].toBool()};
+                       object[reload_key::kAreLogsOwn].toBool(),
+                       object[reload_key::kAreLogsShown].toBool(true),
+                       object[reload_key::kLogsEditedAt].toInteger()};
     return target;
 }
 

@@ -12,6 +12,9 @@ struct EditedLogs {
     QString text;
     /// False for logs from elsewhere, such as a link, that have not replaced the user's stored logs.
     bool isOwn = true;
+    bool isShown = true; ///< False while the editor is kept behind a run.
+    /// The time of the last edit in this editor, in milliseconds since 1970; 0 if there was none.
+    qint64 editedAt = 0;
 
     bool operator==(const EditedLogs &) const = default;
 };
@@ -23,7 +26,7 @@ struct ReloadTarget {
     /// If it is empty, the window opens whatever its other start arguments specify.
     QString source;
     std::size_t page = 0; ///< The script's page to open, from 1; 0 unless `source` is a script.
-    std::optional<EditedLogs> logs = {}; ///< Empty unless the log editor is shown.
+    std::optional<EditedLogs> logs = {}; ///< Empty unless the log editor is to be restored.
     /// Tells the visitor after the reload what was not kept; "" if nothing is lost.
     QString loss = {};
 

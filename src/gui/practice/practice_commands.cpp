@@ -179,6 +179,8 @@ void PracticeCommands::restoreLogEditor(const EditedLogs &logs)
     m_homeSectionOfExercise = LearnHome::Section::Questions;
     startExercise(std::move(pane));
     editor->restore(logs);
+    if (!logs.isShown)
+        leave();
 }
 
 void PracticeCommands::openEditorWithShownLogs(const ClusterView *run)
@@ -297,6 +299,11 @@ void PracticeCommands::leave()
     m_room->exercise()->endAnimation();
     m_runAndPracticeStack->setCurrentIndex(0);
     Q_EMIT assignmentShown(false);
+    if (const auto *editor = qobject_cast<SituationPane *>(m_room->exercise())) {
+        EditedLogs kept = editor->editedLogs();
+        kept.isShown = false;
+        Q_EMIT editedLogsChanged(kept);
+    }
     m_runAndPracticeStack->currentWidget()->setFocus(Qt::OtherFocusReason);
     updatePreviousRunAction();
     m_backToExerciseBar->tell(MessageBar::Tone::Note, tr("Your exercise is kept."),

@@ -52,16 +52,16 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     m_ui->exportButton->setMenu(m_exports->exportMenu());
     const auto own = KeptWork::instance().item(progress::userEnteredLogsKey());
     m_ui->logsEdit->setPlainText(own ? own->text : QString(kExampleLogs));
-    m_ui->keepButton->setVisible(text && own && own->text != kExampleLogs
-                                 && own->text.trimmed() != text->trimmed());
+    m_ui->keepButton->setVisible(text && wouldReplaceOwnLogs(*text));
     m_storeTextTimer.setSingleShot(true);
     m_storeTextTimer.callOnTimeout(&KeptWork::instance(), &KeptWork::store);
     if (text) { // Replace the text as an edit, so that Undo restores the earlier text.
         replaceText(*text);
         storeText();
     }
+    m_uneditedText = m_ui->logsEdit->toPlainText();
     setFocusProxy(m_stage);
-    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::storeText);
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::storeEdit);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::parseAndJudge);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::reportShownLogs);
     connect(m_stage, &SituationStage::edited, this, &SituationPane::setConfirmedLogs);
@@ -85,18 +85,32 @@ void SituationPane::showEvent(QShowEvent *event)
 
 void SituationPane::reportShownLogs()
 {
-    Q_EMIT shownLogsChanged(
-        EditedLogs{m_ui->logsEdit->toPlainText(), m_ui->keepButton->isHidden()});
+    Q_EMIT shownLogsChanged(editedLogs());
+}
+
+EditedLogs SituationPane::editedLogs() const
+{
+    return {m_ui->logsEdit->toPlainText(), m_ui->keepButton->isHidden(), true, m_editedAt};
+}
+
+bool SituationPane::wouldReplaceOwnLogs(const QString &text)
+{
+    const auto own = KeptWork::instance().item(progress::userEnteredLogsKey());
+    return own && own->text != kExampleLogs && own->text.trimmed() != text.trimmed();
 }
 
 void SituationPane::restore(const EditedLogs &logs)
 {
-    m_ui->keepButton->setVisible(!logs.isOwn);
-    if (logs.text == m_ui->logsEdit->toPlainText())
+    m_editedAt = logs.editedAt;
+    const auto own = KeptWork::instance().item(progress::userEnteredLogsKey());
+    const bool isOutdated = wouldReplaceOwnLogs(logs.text) && own->rank > m_editedAt;
+    m_ui->keepButton->setVisible(!logs.isOwn || isOutdated);
+    if (std::exchange(m_uneditedText, logs.text) == logs.text)
         return;
     QTextCursor cursor(m_ui->logsEdit->document());
     cursor.select(QTextCursor::Document);
     cursor.insertText(logs.text);
+    storeText();
 }
 
 void SituationPane::hideEvent(QHideEvent *event)
@@ -126,6 +140,7 @@ void SituationPane::connectButtons()
     });
     when(m_ui->keepButton, [this] {
         m_ui->keepButton->hide();
+        m_editedAt = QDateTime::currentMSecsSinceEpoch();
         storeText();
         reportShownLogs();
         showNote({});
@@ -194,9 +209,21 @@ void SituationPane::setConfirmedLogs(const situation::Situation &logs)
     replaceText(m_confirmedText);
 }
 
+void SituationPane::storeEdit()
+{
+    if (const QString text = m_ui->logsEdit->toPlainText();
+        std::exchange(m_uneditedText, text) == text)
+        return;
+    m_editedAt = QDateTime::currentMSecsSinceEpoch();
+    storeText();
+}
+
 /// Stores the editor's text as the user's own logs, unless the text is too long or is a link. Also
 /// does nothing while `keepButton` is shown. That button asks whether logs from elsewhere, such as
 /// a file, should replace the stored logs.
+///
+/// The logs are ranked by the time of their edit. So logs that were only opened lose against an
+/// edit in another window.
 void SituationPane::storeText()
 {
     const QString text = m_ui->logsEdit->toPlainText();
@@ -205,8 +232,10 @@ void SituationPane::storeText()
         return;
     KeptWork &work = KeptWork::instance();
     const qint64 before = work.item(progress::userEnteredLogsKey()).value_or(KeptWork::Item{}).rank;
-    work.putUnlessOutranked(progress::userEnteredLogsKey(),
-                            {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
+    const qint64 rank = std::max(before + 1, m_editedAt);
+    work.putUnlessOutranked(progress::userEnteredLogsKey(), {rank, text});
+    if (m_editedAt != 0)
+        m_editedAt = rank;
     if (!m_storeTextTimer.isActive())
         m_storeTextTimer.start(kStoreLogsDelay);
 }

@@ -37,7 +37,9 @@ public:
                   ClusterCanvas *canvas);
     ~SituationPane() override;
 
-    /// Shows `logs` exactly as shownLogsChanged() has reported them.
+    [[nodiscard]] EditedLogs editedLogs() const;
+    /// Shows `logs` as editedLogs() has returned them. If other logs have been stored since their
+    /// last edit, those stay, and the pane offers to replace them.
     void restore(const EditedLogs &logs);
     /// Makes some of the window's commands, such as SaveRun and CopyLink, act on these logs while
     /// the pane is visible.
@@ -65,6 +67,9 @@ private:
     void connectButtons();
     void replaceText(const QString &text);
     void setConfirmedLogs(const situation::Situation &logs);
+    /// True if storing `text` would replace other logs of the user.
+    [[nodiscard]] static bool wouldReplaceOwnLogs(const QString &text);
+    void storeEdit();
     void storeText();
     void reportShownLogs();
     void parseAndJudge();
@@ -80,6 +85,8 @@ private:
     QPointer<SituationStage> m_stage;
     SituationExports *m_exports;
     QTimer m_storeTextTimer;
+    QString m_uneditedText; ///< The editor's text before the next edit.
+    qint64 m_editedAt = 0;  ///< See EditedLogs::editedAt.
     /// The logs parsed from the current text; without rows if the text cannot be parsed.
     situation::Situation m_logs;
     situation::ParsedSituation m_reading; ///< The parser's result; empty if parsing failed.

@@ -62,7 +62,12 @@ void ReloadTracker::update()
         m_firstPage = m_lesson->shownPage();
     m_hasTurnedPage = m_hasTurnedPage || m_lesson->shownPage() != m_firstPage;
     m_runTarget = targetOfRun().value_or(m_runTarget);
-    const ReloadTarget target{m_runTarget.source, m_runTarget.page, m_logs, lossWords()};
+    ReloadTarget target{m_runTarget.source, m_runTarget.page, m_logs, lossWords()};
+    // A demonstration is not stored, so a reload returns to the editor that has started it.
+    if (target.logs && isDemonstration(m_session->live()))
+        target.logs->isShown = true;
+    if (target.logs && !target.logs->isShown && target.logs->isOwn)
+        target.logs.reset();
     if (std::exchange(m_emitted, target) != target)
         Q_EMIT changed(target, m_openedRuns > 0);
 }
