@@ -11,6 +11,8 @@ namespace flotilla {
 
 namespace {
 
+constexpr std::string_view kSpaces = " \t\r";
+
 std::string_view trimmedOfSpaces(std::string_view text)
 {
     while (text.starts_with(' '))
@@ -20,21 +22,14 @@ std::string_view trimmedOfSpaces(std::string_view text)
     return text;
 }
 
-/// Splits `text` into words at spaces, tabs and carriage returns. A word that begins with a double
-/// quote runs to the closing quote, and is unquoted and unescaped. Returns nothing if such a word
-/// is not closed.
-std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
+/// Removes the first word from `text`, with the spaces around it, and returns the word. A word that
+/// begins with a double quote runs to the closing quote, and is unquoted and unescaped. If that
+/// quote is missing, returns nothing and leaves `text` unchanged.
+std::optional<std::string> takeQuotableWord(std::string_view &text)
 {
-    constexpr std::string_view kSpaces = " \t\r";
-    std::vector<std::string> words;
-    for (std::size_t at = text.find_first_not_of(kSpaces); at < text.size();
-         at = text.find_first_not_of(kSpaces, at)) {
-        std::string &word = words.emplace_back();
-        if (text[at] != '"') {
-            word = text.substr(at, std::min(text.find_first_of(kSpaces, at), text.size()) - at);
-            at += word.size();
-            continue;
-        }
+    std::string word;
+    std::size_t at = std::min(text.find_first_not_of(kSpaces), text.size());
+    if (text.substr(at).starts_with('"')) {
         for (++at; at < text.size() && text[at] != '"'; ++at) {
             const char next = at + 1 < text.size() ? text[at + 1] : ' ';
             const bool escapes = text[at] == '\\' && (next == 'n' || next == '"' || next == '\\');
@@ -43,6 +38,23 @@ std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
         }
         if (at++ == text.size())
             return std::nullopt;
+    } else {
+        word = text.substr(at, std::min(text.find_first_of(kSpaces, at), text.size()) - at);
+        at += word.size();
+    }
+    text.remove_prefix(std::min(text.find_first_not_of(kSpaces, at), text.size()));
+    return word;
+}
+
+/// Splits `text` with takeQuotableWord(). Returns nothing if a quote is not closed.
+std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
+{
+    std::vector<std::string> words;
+    while (text.find_first_not_of(kSpaces) != std::string_view::npos) {
+        auto word = takeQuotableWord(text);
+        if (!word)
+            return std::nullopt;
+        words.push_back(*std::move(word));
     }
     return words;
 }
@@ -143,12 +155,19 @@ std::string takeFirstWord(std::string_view &text)
     return std::string(word);
 }
 
-/// Returns the call in `text` if that is an assignment to a plain key, or fits typedCall().
-std::optional<Call> callSpeltBy(std::string_view text)
+/// Returns the call in `text` if that is an assignment to a plain key.
+std::optional<Call> plainAssignmentIn(std::string_view text)
 {
     auto call = parseAssignment(text);
     const bool compares = call && text.substr(text.find('=')).starts_with("==");
-    return call && !compares && isPlainKey(call->key) ? call : callIn(typedCall(text));
+    return call && !compares && isPlainKey(call->key) ? call : std::nullopt;
+}
+
+/// Returns the call in `text` if that is an assignment to a plain key, or fits typedCall().
+std::optional<Call> callSpeltBy(std::string_view text)
+{
+    const auto call = plainAssignmentIn(text);
+    return call ? call : callIn(typedCall(text));
 }
 
 } // namespace
@@ -183,20 +202,26 @@ std::optional<Call> parseAssignment(std::string_view text)
                 {}};
 }
 
+std::string quotedCommand(std::string_view text)
+{
+    auto call = callSpeltBy(text);
+    if (std::string_view rest = trimmedOfSpaces(text); !call && takeFirstWord(rest) == "put")
+        call = plainAssignmentIn(rest);
+    return call ? callText(*call) : std::string(text);
+}
+
 std::string typedCommand(std::string_view text)
 {
-    if (const auto call = callSpeltBy(text))
-        return callText(*call);
-    std::string_view rest = trimmedOfSpaces(text);
-    const auto kind = callKindNamed(takeFirstWord(rest));
+    if (std::string command = quotedCommand(text); callIn(command))
+        return command;
+    std::string_view rest = text.substr(0, text.find_last_not_of(kSpaces) + 1);
+    const auto kind = callKindNamed(takeQuotableWord(rest).value_or(""));
+    auto key = takeQuotableWord(rest);
+    if (!key) // Its quote is not closed, and so is an ordinary character.
+        key = takeFirstWord(rest);
     const bool writes = kind == Call::Kind::Put || kind == Call::Kind::Append;
-    // A guess counts only if its value was typed, and is not a placeholder of callMeantBy().
-    const auto meant = writes ? callMeantBy(text) : std::nullopt;
-    const bool isComplete =
-        meant && !meant->key.starts_with('"') && rest != meant->key && rest.contains(meant->value);
-    takeFirstWord(rest);
-    const bool losesWord = isComplete && rest.starts_with("to ") && !meant->value.contains(rest);
-    return isComplete && !losesWord ? callText(*meant) : std::string(text);
+    return writes && !key->empty() && !rest.empty() ? callText({*kind, *key, std::string(rest), {}})
+                                                    : std::string(text);
 }
 
 std::string typedCall(std::string_view text)

@@ -21,12 +21,17 @@ namespace flotilla {
 [[nodiscard]] std::string shownCommand(std::string_view command,
                                        std::size_t maxCharacters = SentenceRoom::characters());
 
-/// Converts text that a user has typed to a command: `x=1` becomes `put x 1`, and `x+=a` becomes
-/// `append x a`. The key may contain letters and digits of most scripts, `_`, `-` and `.`, but no
-/// other ASCII characters. It must not begin with `-`. So a URL or `a+b=c` is not converted, and
-/// neither is `x==1`. A call is normalized as by typedCall(), and may have a loose form such as
-/// `put x=1` or `put dish pea soup`. Any other text is returned unchanged.
+/// Converts a line that a user has typed to a command. The forms of quotedCommand() come first.
+/// Otherwise, behind `put` or `append`, the first word is the key and the rest is the value. Any
+/// other text is returned unchanged.
 [[nodiscard]] std::string typedCommand(std::string_view text);
+
+/// Converts text that a user has put in quotes to a command: `x=1` and `put x=1` become `put x 1`,
+/// and `x+=a` becomes `append x a`. The key may contain letters and digits of most scripts, `_`,
+/// `-` and `.`, but no other ASCII characters. It must not begin with `-`. So a URL or `a+b=c` is
+/// not converted, and neither is `x==1`. A call is normalized as by typedCall(). Any other text is
+/// returned unchanged.
+[[nodiscard]] std::string quotedCommand(std::string_view text);
 
 /// Parses `KEY=VALUE` as a put, and `KEY+=VALUE` as an append. Returns nothing if `text` has no
 /// `=`, or if the key is empty or has a space in it.
@@ -38,7 +43,8 @@ namespace flotilla {
 
 /// Guesses the key-value call that the user meant by `text`: `put x 5` for `set x 5` or `x=5`.
 /// Returns nothing if `text` already is a valid call, or if it is ordinary text such as
-/// `hello world` or `put the kettle on please`.
+/// `hello world` or `put the kettle on please`. The guess may word a note or a refusal, but must
+/// not decide what is sent.
 [[nodiscard]] std::optional<Call> callMeantBy(std::string_view text);
 
 } // namespace flotilla

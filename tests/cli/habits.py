@@ -63,6 +63,19 @@ class Piped(InFolder):
         self.assertEqual((get["value"], cas["result"]), ("pea soup", "no"))
         self.assertRegex("\n".join(commits["lines"]), r"2 +1 +S\d +hello")
 
+    def test_the_rule_for_put_leaves_quoted_text_alone(self) -> None:
+        piped("put x to 5", "PUT y 1", "Put the kettle on", 'send "put simply, Raft works"', 'send "z=1"', options=("--data", "d"))
+        self.assertEqual(stored(), ['put x "to 5"', "put y 1", "put simply, Raft works", "put z 1"])
+
+    def test_quit_waits_for_a_whole_change_of_members(self) -> None:
+        lines = "send first\ncreate S4\n{}reconfig leader voters=S1,S2,S3,S4\nquit\n"
+        done = call("serve", "--words", lines=lines.format(""))
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("The voters are S1, S2, S3 and S4", done.stdout)
+        undone = call("serve", "--words", lines=lines.format("crash S4\n"))
+        self.assertEqual(undone.returncode, 1)
+        self.assertIn("the change of members is not done", undone.stdout + undone.stderr)
+
     def test_without_a_majority_the_next_line_gets_through(self) -> None:
         answers = piped("kill 1 2", "send a", "send b", "status", "start all", "status", options=("--data", "d"))
         self.assertFalse(answers[1]["answered"])

@@ -208,7 +208,7 @@ class Notices(InFolder):
 
     def test_the_client_reads_typed_text_like_serve_and_prints_what_it_has_sent(self) -> None:
         program, address = self.background("--speed", "20")
-        sent = {"put w=4": "put w 4", "put dish pea soup": 'put dish "pea soup"', "user=bob logged in": 'put user "bob logged in"'}
+        sent = {"put w=4": "put w 4", "put dish hot pea soup": 'put dish "hot pea soup"', "user=bob logged in": 'put user "bob logged in"'}
         self.start(CLI, "client", address)
         for text, command in sent.items():
             self.assertIn(command, call("client", address, text).stdout)

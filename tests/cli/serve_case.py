@@ -25,7 +25,7 @@ LEFT, UP, HOME, DELETE, F5 = "\x1b[D", "\x1b[A", "\x1b[H", "\x1b[3~", "\x1b[15~"
 MESSAGES = [
     "Transfer 100 dollars to Alice", "Transfer 100 dollars to Bob", "https://example.org/find?q=raft&page=2#top",
     '"Tides" #2 is out', '{"user": "ada", "tags": ["a=b", 2]}', '{"a":"b=c"}', "会议改到星期四下午三点，请准时参加。",
-    "put the kettle on please", r"C:\temp\new it's 50% done", "two  spaces\tand a tab", "Zoë’s café 🙂", "2+2=4",
+    "Put the kettle on please", r"C:\temp\new it's 50% done", "two  spaces\tand a tab", "Zoë’s café 🙂", "2+2=4",
 ]
 
 

@@ -83,15 +83,29 @@ private Q_SLOTS:
         }
     }
 
-    void aLooseWriteSetsItsValue()
+    void behindPutTheFirstWordIsTheKeyAndTheRestIsTheValue()
     {
-        QCOMPARE(typedCommand("put w=4"), std::string("put w 4"));
-        QCOMPARE(typedCommand("put dish pea soup"), std::string("put dish \"pea soup\""));
-        QCOMPARE(typedCommand("append dish and bread"), std::string("append dish \"and bread\""));
-        for (const std::string text :
-             {"put x", "put VALUE", "put the kettle on please", "set x 1", "Put money aside",
-              "cas x 1", "get x y", "put Anna to bed", "append salt to taste"})
+        const std::pair<std::string, std::string> writes[] = {
+            {"put w=4", "put w 4"},
+            {"put z = 3", "put z 3"},
+            {"put y hot pea soup", "put y \"hot pea soup\""},
+            {" put\tx  to 5 \r", "put x \"to 5\""},
+            {"put the kettle on", "put the \"kettle on\""},
+            {"put put x 1", "put put \"x 1\""},
+            {"put \"my key\" two  words", "put \"my key\" \"two  words\""},
+            {"put \"a b", "put \"\\\"a\" b"},
+            {"append salt to taste", "append salt \"to taste\""}};
+        for (const auto &[text, command] : writes)
+            QCOMPARE(typedCommand(text), command);
+        for (const std::string text : {"", " ", "put", "put x", "put \"\" a b", "set x 1",
+                                       "Put the kettle on", "cas x 1", "get x y"})
             QCOMPARE(typedCommand(text), text);
+    }
+
+    void quotesKeepASentenceFromThatRule()
+    {
+        QCOMPARE(quotedCommand("put x = 1"), std::string("put x 1"));
+        QCOMPARE(quotedCommand("put simply, Raft works"), std::string("put simply, Raft works"));
     }
 
     void theAdviceIsACallThatWorks_data()

@@ -241,7 +241,7 @@ private:
     {
         return {QStringLiteral("Transfer 100 dollars to Alice"),
                 QStringLiteral("Transfer 100 dollars to Bob"),
-                QStringLiteral("put the kettle on please"),
+                QStringLiteral("Put the kettle on please"),
                 QStringLiteral("The meeting on Thursday afternoon moves to the library"),
                 QStringLiteral("Order 1042 has shipped"),
                 QStringLiteral("See https://example.org/find?q=raft"),

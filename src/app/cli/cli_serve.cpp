@@ -292,6 +292,11 @@ Result<int> runCluster(const WantedService &wanted, ServeStreams &output)
             output.tellProblem("the servers have stopped, but " + unansweredWords(client));
             hasFailed = true;
         }
+    if (dialogue.hasLeftMemberChangeUnfinished()) {
+        output.tellProblem("the servers have stopped, but the change of members is not done. It "
+                           "needs its new servers and a majority up and connected");
+        hasFailed = true;
+    }
     dialogue.tellFailures();
     const int code = cli.finish(drive.exitCode());
     return code == 0 && hasFailed && !interrupted && !isTerminal(stdin) ? exitCode(Ending::Failed)

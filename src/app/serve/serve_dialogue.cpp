@@ -295,6 +295,7 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
+    m_isMemberChangeUnfinished = false;
     // Wait for the clients' unanswered commands. Start a new wait after each answer, so that the
     // time limit applies per command, and not to the whole queue. If a wait is given up, the
     // remaining commands are reported after the servers have stopped.
@@ -306,10 +307,12 @@ void ServeDialogue::quit()
     }
     const auto hasCommittedProposals = [this] {
         const ServerView *leader = connectedLeader();
-        return leader == nullptr || !hasUncommittedProposal(*leader);
+        return leader == nullptr || (!hasUncommittedProposal(*leader) && !leader->changesMembers);
     };
     startWait(hasCommittedProposals, [](const std::string &) {});
     fastForwardWait();
+    if (const ServerView *leader = leaderAmong(engine().servers()); leader != nullptr)
+        m_isMemberChangeUnfinished = m_isMemberChangeUnfinished || leader->changesMembers;
     (void)m_drive.finish();
 }
 
@@ -402,6 +405,8 @@ void ServeDialogue::take(const Event &event, const Names &names)
         for (auto &[client, sender] : m_sendingClients)
             if (row->entry.fromClient() && row->entry.command->client == names.of(client))
                 sender.lastLedgerRow = *row;
+    } else if (std::holds_alternative<what::GiveUpChange>(event.body)) {
+        m_isMemberChangeUnfinished = true;
     }
 }
 

@@ -40,6 +40,11 @@ public:
     /// has failed since the last report. Call it before the program ends.
     void tellFailures() { m_advice.tellFailures(); }
     [[nodiscard]] bool hasFailedLines() const { return m_advice.hasFailedLines(); }
+    /// True if `quit` has waited in vain for a change of members.
+    [[nodiscard]] bool hasLeftMemberChangeUnfinished() const
+    {
+        return m_drive.ended() && m_isMemberChangeUnfinished;
+    }
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
@@ -93,6 +98,8 @@ private:
     /// True if the input has ended while the cluster keeps running, and the user has not been told
     /// yet.
     bool m_mustReportEndOfInput = false;
+    /// True if a leader has given up a change of members since quit() began, or is still at it.
+    bool m_isMemberChangeUnfinished = false;
     std::optional<Wait> m_wait;
     std::map<NodeId, SendingClientState> m_sendingClients;
     QElapsedTimer m_sinceLastLine;

@@ -35,15 +35,22 @@ ServeLine readSend(const TypedLine &typed, const Names &names)
                : makeSendLine({}, typed.clientCommand(), typed.isRestQuoted());
 }
 
-ServeLine readCall(const TypedLine &typed, Call::Kind kind)
+ServeLine readCall(const QString &line, Call::Kind kind)
 {
-    if (typed.isKeyValueCommand())
-        return makeSendLine({}, typed.clientCommand());
+    // A line that begins with a capital may be a sentence, so its value needs quotes for spaces.
+    const TypedLine typed(line);
+    const bool isLowerCase = line.trimmed().startsWith(typed.verb);
+    if (std::string call =
+            isLowerCase ? typed.clientCommand()
+                        : quotedCommand(typed.verb.toStdString() + ' ' + typed.rest.toStdString());
+        callIn(call))
+        return makeSendLine({}, std::move(call));
+    const bool needsQuotes = !isLowerCase || kind == Call::Kind::Get || kind == Call::Kind::Cas;
     return makeErrorLine(
-        QStringLiteral("this line does not fit the form \"%1\", with quotes around a long value. "
-                       "To store it as text, begin it with "
-                       "\"send\"")
-            .arg(QString::fromStdString(callText({kind, "KEY", "VALUE", "EXPECTED"}))));
+        QStringLiteral("this line does not fit the form \"%1\"%2. To store it as text, begin it "
+                       "with \"send\"")
+            .arg(QString::fromStdString(callText({kind, "KEY", "VALUE", "EXPECTED"})),
+                 QLatin1StringView(needsQuotes ? ", with quotes where a part has spaces" : "")));
 }
 
 /// Parses the commands that `serve` adds to the scenario language, such as `send`, `status` and
@@ -54,7 +61,7 @@ std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &
     if (typed.verb == u"send")
         return readSend(typed, names);
     if (const auto kind = callKindNamed(typed.verb.toStdString()))
-        return readCall(typed, *kind);
+        return readCall(line, *kind);
     if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
         // An assignment, such as `x=1` or `status = ok`.
         return makeSendLine({}, std::move(call));

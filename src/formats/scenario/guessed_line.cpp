@@ -78,7 +78,8 @@ std::string TypedLine::clientCommand() const
 {
     if (callKindNamed(verb.toStdString()))
         return typedCommand(verb.toStdString() + ' ' + rest.toStdString());
-    return typedCommand(textInQuotes(rest).value_or(rest).toStdString());
+    const std::optional<QString> text = textInQuotes(rest);
+    return text ? quotedCommand(text->toStdString()) : typedCommand(rest.toStdString());
 }
 
 bool TypedLine::isRestQuoted() const

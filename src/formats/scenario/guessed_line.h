@@ -13,8 +13,8 @@ namespace flotilla {
 struct TypedLine {
     explicit TypedLine(const QString &line);
 
-    /// Returns `rest` as a command for a client to submit. Quotes are optional, and `x=1` means
-    /// `put x 1`. If `verb` is a key-value operation such as `put`, returns the whole line.
+    /// Returns `rest` as a command for a client to submit; see typedCommand() and quotedCommand().
+    /// If `verb` is a key-value operation such as `put`, the whole line is the command.
     [[nodiscard]] std::string clientCommand() const;
     /// True if the whole line is a command of the key-value store, such as `put x 1`.
     [[nodiscard]] bool isKeyValueCommand() const;

@@ -21,7 +21,7 @@ PastedKind kindOfPasted(const QString &text)
     if (isLink(text) && text.contains(own))
         return PastedKind::Link;
     const auto isCall = [](const QString &line) {
-        const std::string typed = line.trimmed().toStdString();
+        const std::string typed = typedCommand(line.trimmed().toStdString());
         const auto call = callIn(typed) ? callIn(typed) : callMeantBy(typed);
         // A row of a table, such as "S1 = 1 1 2", looks like an assignment but is not a command.
         static const QRegularExpression log(QStringLiteral(R"(^[\[({]|^\d+[ ,]+\d)"));
