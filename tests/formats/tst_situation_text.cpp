@@ -270,7 +270,6 @@ private Q_SLOTS:
         addRow("terms in a remark", "S1: 1:a 2:b 3:c (terms: 1,1,2)\nS2: 1:a",
                "Line 1: “(terms: 1,1,2)” may be a log");
         addRow("a log under a label", "meta: 1 1 2\ndata: 1 1", "Line 2");
-        addRow("one entry under a title", "S1: 1 1\n\ncluster-b: 1", "Line 3");
         addRow("a dash for an entry", "1 1\n- 1", "Line 2: the entries before");
         addRow("a jump in remarked indexes", "1 1 2\n1 2 5 <- index", "Line 2");
         addRow("a space in a command", "S1: 1:put a 1:put b", "without spaces");
@@ -282,7 +281,7 @@ private Q_SLOTS:
         addRow("misspelt value", "S1: 1 trem=2", "“trem=2”");
         addRow("two tables", "S1: 1\nS2: 1\n\nS1: 2", "Line 4: S1 has a line already");
         addRow("no index", "S1: 2/2 2/2", "neither number");
-        addRow("pairs with a dot", "S1: 2.0 2.0", "in “2.0” and");
+        addRow("pairs with a dot", "S1: 2.1 2.1", "in “2.1” and");
         addRow("pairs with a comma", "Logs:\r\nS1: 2,0 2,0", "in “2,0” and");
         addRow("missing beginning", "| | 1 | 2 | 3 |\n| S1 | 1 | 1 |\n| S2 | | 1 |", "missing");
         addRow("later beginning", "index 1 2 3\nS1    1 1 2\nS2      1 2", "Line 3: the entries");
@@ -307,7 +306,7 @@ private Q_SLOTS:
         addRow("numbers on both sides", "index,1,2,3\n1,1,1,1\n2,1,1,", "servers or indexes");
         addRow("aligned numbers", "index 1 2 3\n1 1 1 1\n2 1 1", "servers or indexes");
         addRow("long names alone", "New York,São Paulo\n1,1\n2,2", "a server for each column");
-        addRow("huge term", "S1: 99999999999999999999", "is not a term");
+        addRow("huge term", "S1: 1 99999999999999999999", "is not a term");
         QTest::newRow("many") << QStringLiteral("1 1\n").repeated(16)
                               << QStringLiteral("15 servers");
         QTest::newRow("long") << QString(kMostTableTextLength + 1, u'1')

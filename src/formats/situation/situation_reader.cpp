@@ -1,7 +1,11 @@
+#include "formats/situation/situation_reader.h"
+
 #include "formats/situation/plain_table.h"
 #include "formats/situation/situation_text.h"
+#include "formats/situation/table_choice.h"
 #include "formats/situation/table_finder.h"
 #include "formats/situation/table_notations.h"
+#include "formats/situation/table_suspects.h"
 #include "sim/situation/verdicts.h"
 
 #include <QCoreApplication>
@@ -86,8 +90,8 @@ class SituationReader {
     Q_DECLARE_TR_FUNCTIONS(SituationReader)
 
 public:
-    SituationReader(const QString &text, TableRules rules)
-        : m_text(text), m_rules(rules), m_table(findTable(text, rules))
+    SituationReader(QString text, TableRules rules, FoundTable table)
+        : m_text(std::move(text)), m_rules(rules), m_table(std::move(table))
     {
     }
 
@@ -116,7 +120,9 @@ public:
         addDoubtsAboutNumbers(best.reading, words);
         if (m_rules == TableRules::All)
             addDoubtsAboutColumns(best.reading);
-        reportUnreadLines(best.reading);
+        if (m_rules == TableRules::All && !m_table.isScenario)
+            addDoubtsAboutLabels(best.reading);
+        reportUnreadLines(best.reading, words);
         reportRemarks(best.reading);
         reportChangedNames(best.reading);
         return best.reading;
@@ -179,9 +185,7 @@ private:
         const Situation &logs = reading.situation;
         const bool isPlain = readStrictLogTable(m_text).has_value();
         if (reading.alternative)
-            reading.doubts << tr("Two readings fit. Taken: %1. The other: %2.")
-                                  .arg(reading.alternative->chosenNotation,
-                                       reading.alternative->alternativeNotation);
+            reading.doubts << twoReadingsWords(*reading.alternative);
         if (logs.longestLogLength() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
             && !identifiesTerms(words)) {
             if (!isPlain && !reading.alternative && hasEntryAboveOwnTerm(logs))
@@ -221,21 +225,53 @@ private:
                 << tr("Columns are not read: %1.").arg(quotedText(m_table.unreadColumns));
     }
 
-    /// Tells the user about the skipped lines that m_table lists. They give a doubt, or just a note
-    /// if they are titles above the table.
-    void reportUnreadLines(ParsedSituation &reading) const
+    void addDoubtsAboutLabels(ParsedSituation &reading) const
     {
+        const auto add = [&](const QString &doubt, const QList<Span> &spans) {
+            if (!spans.isEmpty())
+                reading.doubts << doubt.arg(quotedText(spans));
+        };
+        add(tr("Read as a server, but may be none: %1."),
+            suspectNamesIn(m_table, reading.situation));
+        add(tr("A term, vote or state is taken from the words of a label: %1."),
+            labelsWithValuesIn(m_table));
+        add(tr("Read as the command of the last entry: %1. For a state, write leader or crashed."),
+            suspectCommandsIn(m_text, m_table));
+    }
+
+    /// Tells the user about the skipped lines that m_table lists, and about those that name a
+    /// server. They give a doubt, or just a note if they are plain titles above the table.
+    void reportUnreadLines(ParsedSituation &reading, const QList<ClassifiedWord> &words) const
+    {
+        QList<Span> skipped = m_table.skippedLinesWithDigits;
+        const bool areTitles = m_table.adjacentNamedNonRows.isEmpty()
+                               && std::ranges::all_of(skipped, [this](const Span &line) {
+                                      return line.at < m_table.rows.front().source.at;
+                                  });
+        QList<Span> mentions = m_rules == TableRules::All && !m_table.isScenario
+                                   ? unreadMentionsIn(m_text, words, reading.situation)
+                                   : QList<Span>();
+        const auto removeOverlapping = [](QList<Span> &spans, const QList<Span> &others) {
+            spans.removeIf([&](const Span &span) {
+                return std::ranges::any_of(others, [&](const Span &other) {
+                    return span.at < other.end() && other.at < span.end();
+                });
+            });
+        };
+        // Each line is named once, and as a doubt if there is one about it.
+        removeOverlapping(mentions, m_table.commentedOutRows);
+        if (areTitles)
+            removeOverlapping(skipped, mentions);
+        else
+            removeOverlapping(mentions, skipped + m_table.adjacentNamedNonRows);
+        if (!mentions.isEmpty())
+            reading.doubts << tr("Text that names a server is not read: %1 in line %2.")
+                                  .arg(quotedText(mentions), lineNumbersText(mentions));
         const QString unread = tr("Not read as a server: line %1.")
-                                   .arg(lineNumbersText(m_table.skippedLinesWithDigits
-                                                        + m_table.adjacentNamedNonRows));
-        const bool isTitle =
-            m_table.adjacentNamedNonRows.isEmpty()
-            && std::ranges::all_of(m_table.skippedLinesWithDigits, [this](const Span &line) {
-                   return line.at < m_table.rows.front().source.at;
-               });
-        if (!m_table.skippedLinesWithDigits.isEmpty())
-            reading.addAlterationMessage(unread, !isTitle);
-        else if (!isTitle)
+                                   .arg(lineNumbersText(skipped + m_table.adjacentNamedNonRows));
+        if (!skipped.isEmpty())
+            reading.addAlterationMessage(unread, !areTitles);
+        else if (!areTitles)
             reading.doubts << unread;
     }
 
@@ -262,16 +298,22 @@ private:
                        .arg(quotedText(remarks), lineNumbersText(remarks));
     }
 
-    /// Tells the user about the names whose spaces have become hyphens.
+    /// Tells the user about the names whose spaces or signs have become hyphens.
     void reportChangedNames(ParsedSituation &reading) const
     {
         QStringList changed;
+        bool hasSigns = false;
         for (const TableLine &row : m_table.rows)
-            if (QString typed = m_text.mid(row.source.at, row.name.size());
-                typed.contains(u' ') && typed.replace(u' ', u'-') == row.name)
+            if (QString typed = m_text.mid(row.head.at, row.head.text.size());
+                typed != row.name && row.name.contains(u'-')
+                && hyphenatedNameOf(typed) == row.name) {
                 changed << row.name;
+                hasSigns = hasSigns || typed.replace(u' ', u'-') != row.name;
+            }
         if (!changed.isEmpty())
-            reading.notes << tr("A name gets hyphens for its spaces: %1.").arg(changed.join(u", "));
+            reading.notes << (hasSigns ? tr("A name gets hyphens for its spaces and signs: %1.")
+                                       : tr("A name gets hyphens for its spaces: %1."))
+                                 .arg(changed.join(u", "));
     }
 
     /// Returns an error if the text may have an unrecognized row or a second table. Without this
@@ -281,8 +323,8 @@ private:
         if (m_table.suspectedRow)
             return TableError{*m_table.suspectedRow,
                               tr("“%1” may be a log, but is not written like one. Write it like "
-                                 "“S1: 1 1 2”, or delete the line.")
-                                  .arg(shortenedForMessage(m_table.suspectedRow->text))};
+                                 "“S1: 1 1 2”, or delete the line."),
+                              true};
         if (m_table.unreadColumnNames)
             return TableError{
                 *m_table.unreadColumnNames,
@@ -338,6 +380,18 @@ private:
 
 } // namespace
 
+Result<ParsedSituation> readFoundTable(const QString &text, TableRules rules,
+                                       const FoundTable &table, QList<ClassifiedWord> &words)
+{
+    return SituationReader(text, rules, table).read(words);
+}
+
+QString twoReadingsWords(const ParsedSituation::Alternative &other)
+{
+    return SituationReader::tr("Two readings fit. Taken: %1. The other: %2.")
+        .arg(other.chosenNotation, other.alternativeNotation);
+}
+
 void ParsedSituation::addAlterationMessage(const QString &text, bool isDoubt)
 {
     if (QStringList &list = isDoubt ? doubts : notes; !list.contains(text))
@@ -359,10 +413,12 @@ Error tableTooLongError()
 Result<ParsedSituation> readSituation(const QString &text, QList<ClassifiedWord> *words,
                                       TableRules rules)
 {
-    QList<ClassifiedWord> unwanted;
     if (isTooLong(text))
         return tableTooLongError();
-    return SituationReader(text, rules).read(words != nullptr ? *words : unwanted);
+    QList<ClassifiedWord> unwanted;
+    QList<ClassifiedWord> &read = words != nullptr ? *words : unwanted;
+    return rules == TableRules::All ? readByLookOrRule(text, read)
+                                    : readFoundTable(text, rules, findTable(text, rules), read);
 }
 
 bool needsChoiceOfReading(const ParsedSituation &reading, const Verdicts &verdicts,

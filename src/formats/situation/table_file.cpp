@@ -55,7 +55,10 @@ Result<QString> loadText(const QString &fileName)
 bool isTableFile(const QString &fileName)
 {
     const auto text = loadText(fileName);
-    return text && isTable(*text);
+    if (!text)
+        return false;
+    const auto reading = readSituation(*text);
+    return isTable(*text) || (reading && reading->situation.rows.size() > 1);
 }
 
 } // namespace flotilla::situation

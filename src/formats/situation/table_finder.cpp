@@ -10,37 +10,6 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// Returns `text` with Unicode variants normalized, and with common Markdown, HTML and LaTeX markup
-/// blanked out. All characters keep their offsets.
-Span plainTextWithoutMarkup(QString text)
-{
-    static const auto markup = caselessPattern(
-        uR"(\r+(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
-    static const auto emphasis =
-        caselessPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
-    static const auto bar = caselessPattern(uR"([│┃║]|(?<!\\)&)"_s);
-    static const auto lineEnd = caselessPattern(uR"([\r\x{2028}])"_s);
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        if (text[i].unicode() < 0x80)
-            continue;
-        const QString plain = QString(text[i]).normalized(QString::NormalizationForm_KC);
-        // Do not turn a superscript or subscript after a digit into a plain digit, or the term 1²
-        // would become 12. After a letter it is converted, so that S₁ becomes S1.
-        const bool isRaised =
-            text[i].category() == QChar::Number_Other && i > 0 && text[i - 1].isDigit();
-        if (plain.size() == 1 && !isRaised)
-            text[i] = plain.front();
-    }
-    Span all{0, text};
-    all.blankOut(markup);
-    for (const QRegularExpressionMatch &match : emphasis.globalMatch(QString(all.text))) {
-        all.blankOut(all.capturedSpan(match, 1));
-        all.blankOut({match.capturedEnd(2), match.captured(1)});
-    }
-    all.text.replace(u'\f', u' ').replace(bar, u"|"_s).replace(lineEnd, u"\n"_s);
-    return all;
-}
-
 /// Replaces the spaces in bracketed commands by underscores, so that "[1:put a]" is one entry. Does
 /// nothing unless `text` has two such entries side by side, as in "[1:put a] [1:get b]".
 void joinCommandWords(QString &text)
@@ -769,12 +738,42 @@ private:
 
 } // namespace
 
+Span plainTextWithoutMarkup(QString text)
+{
+    static const auto markup = caselessPattern(
+        uR"(\r+(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
+    static const auto emphasis =
+        caselessPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
+    static const auto bar = caselessPattern(uR"([│┃║]|(?<!\\)&)"_s);
+    static const auto lineEnd = caselessPattern(uR"([\r\x{2028}])"_s);
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        if (text[i].unicode() < 0x80)
+            continue;
+        const QString plain = QString(text[i]).normalized(QString::NormalizationForm_KC);
+        // Do not turn a superscript or subscript after a digit into a plain digit, or the term 1²
+        // would become 12. After a letter it is converted, so that S₁ becomes S1.
+        const bool isRaised =
+            text[i].category() == QChar::Number_Other && i > 0 && text[i - 1].isDigit();
+        if (plain.size() == 1 && !isRaised)
+            text[i] = plain.front();
+    }
+    Span all{0, text};
+    all.blankOut(markup);
+    for (const QRegularExpressionMatch &match : emphasis.globalMatch(QString(all.text))) {
+        all.blankOut(all.capturedSpan(match, 1));
+        all.blankOut({match.capturedEnd(2), match.captured(1)});
+    }
+    all.text.replace(u'\f', u' ').replace(bar, u"|"_s).replace(lineEnd, u"\n"_s);
+    return all;
+}
+
 FoundTable findTable(const QString &text, TableRules rules)
 {
     Span plain = plainTextWithoutMarkup(text);
     const auto find = [&] {
         const QList<TableLine> presets = presetRows(plain);
-        return presets.isEmpty() ? TableFinder(plain, rules).find() : FoundTable{presets};
+        return presets.isEmpty() ? TableFinder(plain, rules).find()
+                                 : FoundTable{.rows = presets, .isScenario = true};
     };
     const FoundTable table = find();
     return rules == TableRules::All && spellOutCrashed(plain.text, table) ? find() : table;

@@ -42,11 +42,18 @@ struct FoundTable {
     QList<Span> unreadColumns = {};
     /// True if three or more rows without names begin with numbers that count up like indexes.
     bool mayRowsBeIndexes = false;
+    /// The names that findTablesByRule() has taken, although they may be titles or other labels.
+    QList<Span> doubtfulNames = {};
+    bool isScenario = false; ///< True if the rows come from `preset` lines.
 };
+
+/// Returns `text` with Unicode variants normalized, and with common Markdown, HTML and LaTeX markup
+/// blanked out. All characters keep their offsets.
+[[nodiscard]] Span plainTextWithoutMarkup(QString text);
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules
 /// and headings. If `text` is a scenario with `preset` lines, the rows come from those lines and
-/// its `cluster` line, and the other fields of the result stay empty.
+/// its `cluster` line, and the lists of unused lines stay empty.
 [[nodiscard]] FoundTable findTable(const QString &text, TableRules rules = TableRules::All);
 
 } // namespace flotilla::situation

@@ -12,70 +12,6 @@ using ColumnKind = Heading::Kind;
 /// A pseudo-separator that stands for two or more consecutive spaces.
 constexpr QChar kWideSpaceSeparator = u'\f';
 
-/// Returns the cells of a line, without the space around them. Their quotes are removed too, unless
-/// the cells are separated by spaces.
-QList<Span> cellsOf(const Span &line, QChar separator)
-{
-    static const auto word = caselessPattern(uR"(\d+: [^\s\d]\S*|[^\s|]+)"_s);
-    static const auto words = caselessPattern(uR"([^\s|]+(?: [^\s|]+)*)"_s);
-    static const auto content = caselessPattern(uR"([^\s"](?:.*[^\s"])?|$)"_s);
-    QList<Span> cells;
-    if (separator == u' ' || separator == kWideSpaceSeparator) {
-        for (const auto &match : (separator == u' ' ? word : words).globalMatch(line.text))
-            cells << line.capturedSpan(match);
-        return cells;
-    }
-    bool isQuoted = false;
-    for (qsizetype from = 0, i = 0; i <= line.text.size(); ++i) {
-        if (i < line.text.size() && (isQuoted || line.text[i] != separator)) {
-            isQuoted = isQuoted != (line.text[i] == u'"');
-            continue;
-        }
-        const Span cell{line.at + from, line.text.sliced(from, i - from)};
-        cells << cell.capturedSpan(content.match(cell.text));
-        from = i + 1;
-    }
-    return cells;
-}
-
-std::optional<uint> indexInCell(const QString &cell)
-{
-    static const auto index = caselessPattern(
-        uR"(^\[?(?:#|(?:(?:log ?)?index|idx|i|entry|slot)[ =]?)?(\d{1,6})[\],:]?$)"_s);
-    const QRegularExpressionMatch match = index.match(cell);
-    return match.hasMatch() ? std::optional(match.captured(1).toUInt()) : std::nullopt;
-}
-
-ColumnKind kindOfColumn(const QString &cell)
-{
-    static const auto index = caselessPattern(
-        uR"(^(?!commit|last|next|match|prev)[\p{L}\s_/\\(]*?)"
-        uR"((?:ind(?:ex|exes|ices)|idx|\bslots?|\bpos(?:ition)?|索引|下标)[\W\p{L}]{0,9}$|^[#i]:?$)"_s);
-    static const auto name = caselessPattern(
-        uR"(^(?:(?:server|node|peer|replica)s?(?:[ _]?(?:id|name))?|name|id|服务器|节点):?$)"_s);
-    static const auto log = caselessPattern(uR"(^(?:logs?|entry|entries|terms|日志)(?:\W\D*)?$)"_s);
-    static const auto label = caselessPattern(uR"(^[^\p{L}\d]*$)"_s);
-    if (indexInCell(cell))
-        return ColumnKind::Index;
-    if (valueKindNamed(cell) != RowValueKind::None)
-        return ColumnKind::Value;
-    if (cell.contains(index))
-        return ColumnKind::IndexLabel;
-    if (cell.contains(name))
-        return ColumnKind::Name;
-    if (cell.contains(log))
-        return ColumnKind::Log;
-    if (cell.contains(label))
-        return ColumnKind::Untitled;
-    static const auto word = caselessPattern(uR"(^\(?(?!t\d+$)\p{L})"_s);
-    const TableLine server = splitTableLine({0, cell + u':'});
-    return cell.contains(word) && server.items.isEmpty() && !server.hasMultiWordHead
-                   && (isTypicalServerName(server.name)
-                       || (server.name.isEmpty() && server.hasNameOrRole()))
-               ? ColumnKind::Server
-               : ColumnKind::Other;
-}
-
 /// True if `column` has an unknown title of one word, which may be the name of a server.
 bool mayNameServer(const Heading::Column &column)
 {
@@ -340,6 +276,68 @@ std::optional<LabelledCells> cellsOfColumns(const Span &line, const Heading &hea
 }
 
 } // namespace
+
+QList<Span> cellsOf(const Span &line, QChar separator)
+{
+    static const auto word = caselessPattern(uR"(\d+: [^\s\d]\S*|[^\s|]+)"_s);
+    static const auto words = caselessPattern(uR"([^\s|]+(?: [^\s|]+)*)"_s);
+    static const auto content = caselessPattern(uR"([^\s"](?:.*[^\s"])?|$)"_s);
+    QList<Span> cells;
+    if (separator == u' ' || separator == kWideSpaceSeparator) {
+        for (const auto &match : (separator == u' ' ? word : words).globalMatch(line.text))
+            cells << line.capturedSpan(match);
+        return cells;
+    }
+    bool isQuoted = false;
+    for (qsizetype from = 0, i = 0; i <= line.text.size(); ++i) {
+        if (i < line.text.size() && (isQuoted || line.text[i] != separator)) {
+            isQuoted = isQuoted != (line.text[i] == u'"');
+            continue;
+        }
+        const Span cell{line.at + from, line.text.sliced(from, i - from)};
+        cells << cell.capturedSpan(content.match(cell.text));
+        from = i + 1;
+    }
+    return cells;
+}
+
+std::optional<uint> indexInCell(const QString &cell)
+{
+    static const auto index = caselessPattern(
+        uR"(^\[?(?:#|(?:(?:log ?)?index|idx|i|entry|slot)[ =]?)?(\d{1,6})[\],:]?$)"_s);
+    const QRegularExpressionMatch match = index.match(cell);
+    return match.hasMatch() ? std::optional(match.captured(1).toUInt()) : std::nullopt;
+}
+
+ColumnKind kindOfColumn(const QString &cell)
+{
+    static const auto index = caselessPattern(
+        uR"(^(?!commit|last|next|match|prev)[\p{L}\s_/\\(]*?)"
+        uR"((?:ind(?:ex|exes|ices)|idx|\bslots?|\bpos(?:ition)?|索引|下标)[\W\p{L}]{0,9}$|^[#i]:?$)"_s);
+    static const auto name = caselessPattern(
+        uR"(^(?:(?:server|node|peer|replica)s?(?:[ _]?(?:id|name))?|name|id|服务器|节点):?$)"_s);
+    static const auto log = caselessPattern(uR"(^(?:logs?|entry|entries|terms|日志)(?:\W\D*)?$)"_s);
+    static const auto label = caselessPattern(uR"(^[^\p{L}\d]*$)"_s);
+    if (indexInCell(cell))
+        return ColumnKind::Index;
+    if (valueKindNamed(cell) != RowValueKind::None)
+        return ColumnKind::Value;
+    if (cell.contains(index))
+        return ColumnKind::IndexLabel;
+    if (cell.contains(name))
+        return ColumnKind::Name;
+    if (cell.contains(log))
+        return ColumnKind::Log;
+    if (cell.contains(label))
+        return ColumnKind::Untitled;
+    static const auto word = caselessPattern(uR"(^\(?(?!t\d+$)\p{L})"_s);
+    const TableLine server = splitTableLine({0, cell + u':'});
+    return cell.contains(word) && server.items.isEmpty() && !server.hasMultiWordHead
+                   && (isTypicalServerName(server.name)
+                       || (server.name.isEmpty() && server.hasNameOrRole()))
+               ? ColumnKind::Server
+               : ColumnKind::Other;
+}
 
 qsizetype Heading::count(Kind kind) const
 {

@@ -33,6 +33,14 @@ struct Heading {
     [[nodiscard]] bool hasServerColumns() const { return count(Kind::Server) > 0; }
 };
 
+/// Returns the cells of a line, without the space around them. Their quotes are removed too, unless
+/// the cells are separated by spaces.
+[[nodiscard]] QList<Span> cellsOf(const Span &line, QChar separator);
+/// Returns the index in a title such as "3", "#3" or "index 3".
+[[nodiscard]] std::optional<uint> indexInCell(const QString &cell);
+/// Returns what a column with the title `cell` holds, judged by that title alone.
+[[nodiscard]] Heading::Kind kindOfColumn(const QString &cell);
+
 /// Parses `line` as a heading. Returns std::nullopt if it is not recognized as one.
 [[nodiscard]] std::optional<Heading> headingOf(Span line);
 /// Parses `line` as the heading of a table with one column per server, whose column of indexes has

@@ -322,6 +322,14 @@ QString serverNameOf(const QString &words)
     return name.contains(number) ? u'S' + name : name;
 }
 
+QString hyphenatedNameOf(const QString &words)
+{
+    static const auto forbidden = caselessPattern(uR"([^\w\p{M}]+)"_s);
+    static const auto letter = caselessPattern(uR"(\p{L})"_s);
+    const QString name = words.split(forbidden, Qt::SkipEmptyParts).join(u'-');
+    return name.contains(letter) ? name : u'S' + name;
+}
+
 bool isTypicalServerName(const QString &name)
 {
     static const auto usual = caselessPattern(uR"(^(?:\p{L}{1,9}[_-]?\d+|\p{L})$)"_s);

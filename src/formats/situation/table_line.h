@@ -69,6 +69,7 @@ struct TableLine {
     QList<Span> labelledValueSpans = {};
     QList<Span> remarks = {};
     uint firstIndex = 1; ///< The log index of the first item, as given by a heading of indexes.
+    bool isNamedByRule = false; ///< True if findTablesByRule() has taken all of `head` as the name.
 
     [[nodiscard]] qsizetype entryCount() const;
     /// True if `item` is of Kind::Word and does not share a pair of brackets with an entry. Such a
@@ -91,6 +92,9 @@ struct TableLine {
 /// Normalizes `words` to a server name: "Server 2" and "2" become "S2". The result is not checked,
 /// and may be empty or contain spaces.
 [[nodiscard]] QString serverNameOf(const QString &words);
+/// Returns `words` as a server name, with a hyphen for each run of characters that a name cannot
+/// have: "New York" becomes "New-York". A name without a letter gets an S in front.
+[[nodiscard]] QString hyphenatedNameOf(const QString &words);
 /// True for names such as "S1", "node-2" and "a".
 [[nodiscard]] bool isTypicalServerName(const QString &name);
 /// Returns `text` without Markdown's backslash escapes.

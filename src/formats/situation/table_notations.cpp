@@ -239,7 +239,7 @@ private:
                 row.items << LogToken{Kind::Term, {{digits.at + i, digits.text[i]}}};
             longest = std::max(longest, digits.text.size());
         }
-        if (longest > 1 && longest < std::numeric_limits<quint64>::digits10)
+        if (longest > 1)
             tryAllFieldOrders({variant.rows, tr("every digit is a term"),
                                variant.cost + (longest > 2 ? kCostLikelier : kCostLessLikely)});
     }

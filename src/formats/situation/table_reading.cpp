@@ -80,7 +80,11 @@ private:
         for (int number = id.value + 1; name.isEmpty(); ++number)
             if (!isTaken(u'S' + QString::number(number)))
                 name = u'S' + QString::number(number);
-        if (name.size() > kLongestName || name.contains(reserved) || name.contains(u' '))
+        if (name.size() > kLongestName)
+            return TableError{row.head,
+                              tr("the name “%1” has more than %2 characters. Shorten it.")
+                                  .arg(shortenedForMessage(name), QString::number(kLongestName))};
+        if (name.contains(reserved) || name.contains(u' '))
             return TableError{row.head,
                               tr("“%1” cannot be the name of a server. Use one such as S1.")
                                   .arg(shortenedForMessage(name))};
@@ -233,6 +237,8 @@ private:
                 row.votedFor = word.text.contains(nobody)
                                    ? kVotedForNobody
                                    : logs().names().find(serverNameOf(word.text).toStdString());
+                if (!row.votedFor)
+                    row.votedFor = logs().names().find(hyphenatedNameOf(word.text).toStdString());
                 if (!row.votedFor)
                     return errorAtWord(
                         word,
