@@ -122,7 +122,7 @@ struct DefaultOptions {
     ClientOptions client = {};
 };
 /// The default options with three corrections turned off: `snapshotCatchUp`, `quietWhenRemoved` and
-/// Retry::Twice. Assignments, and runs stored by versions up to 0.12.0, rely on these values without
+/// Retry::Twice. Runs of versions up to 0.12.0, and hand-ins up to 0.14.0, rely on these values without
 /// listing them. The values are also assumed for servers whose options are unknown, as in a trace.
 inline constexpr DefaultOptions kUncorrectedDefaults{
     {.snapshotCatchUp = false, .quietWhenRemoved = false}, {.retry = ClientOptions::Retry::Next}};

@@ -9,7 +9,7 @@
 #include <QCoreApplication>
 #include <QDirIterator>
 
-#include <array>
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -26,13 +26,12 @@ QString translatedLessonText(const QString &text)
     return QCoreApplication::translate("Lesson", text.toUtf8().constData());
 }
 
-/// Plays a lesson to its end, and returns the final state with all pages. If the lesson gives the
-/// reader a task, the task's `answer` line is played instead. Returns an error if the lesson fails
-/// or does not end within kMostEvents events.
-Result<LessonStatePtr> playLessonToEnd(const Script &script)
+/// Plays a lesson to its end on `engine`, and returns the final state with all pages. If the lesson
+/// gives the reader a task, the task's `answer` line is played instead. Returns an error if the
+/// lesson fails or does not end within kMostEvents events.
+Result<LessonStatePtr> playLessonToEnd(const Script &script, PureEngine &engine)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;
-    PureEngine engine(script.setup);
     if (const auto started = engine.start(); !started)
         return started.error();
     EngineBackend backend(engine);
@@ -67,46 +66,6 @@ Prediction predictionOf(const LessonState::Question &question, std::size_t page)
     return prediction;
 }
 
-/// An option whose default in an assignment differs from that in a scenario.
-struct DifferingDefault {
-    bool RaftOptions::*serverOption; ///< Null for the clients' option `retry`.
-    const char *words;               ///< The option with a scenario's default.
-};
-
-constexpr std::array kDifferingDefaults{
-    DifferingDefault{nullptr, "client … retry=twice"},
-    DifferingDefault{&RaftOptions::quietWhenRemoved, "cluster … quietWhenRemoved=on"},
-    DifferingDefault{&RaftOptions::snapshotCatchUp, "cluster … snapshotCatchUp=on"}};
-
-/// Returns `assigned` with the values that `option` has in `alone`. Both scripts come from the same
-/// text.
-Script withOptionOf(const Script &alone, const DifferingDefault &option, const Script &assigned)
-{
-    // Clients can be added by any line, so for `retry` it is easier to reset the servers' options.
-    const bool isRetry = option.serverOption == nullptr;
-    Script mixed = isRetry ? alone : assigned;
-    const RunSetup &source = isRetry ? assigned.setup : alone.setup;
-    const auto copy = [&](RaftOptions &to, const RaftOptions &from) {
-        if (isRetry)
-            to = from;
-        else
-            to.*option.serverOption = from.*option.serverOption;
-    };
-    copy(mixed.setup.options, source.options);
-    for (std::size_t i = 0; i < source.servers.size(); ++i)
-        copy(mixed.setup.servers[i].options, source.servers[i].options);
-    return mixed;
-}
-
-/// Returns the right answer to the prediction at `place` of `lesson`, or an empty string if the
-/// lesson has failed.
-QString answerIn(const Result<AssignedLesson> &lesson, std::size_t place)
-{
-    return lesson && place < lesson->predictions.size()
-               ? lesson->predictions[place].rightOptionsWords()
-               : QString();
-}
-
 } // namespace
 
 QString Prediction::rightOptionsWords() const
@@ -117,16 +76,26 @@ QString Prediction::rightOptionsWords() const
     return words.join(u" / ");
 }
 
+void AssignedLesson::distinguishFrom(const Result<AssignedLesson> &earlier)
+{
+    const auto right = &Prediction::rightOptionIndexes;
+    if (!earlier || earlier->runHash != runHash
+        || !std::ranges::equal(predictions, earlier->predictions, {}, right, right))
+        identity += QStringLiteral("# as it plays alone\n");
+}
+
 Result<AssignedLesson> assignedLessonOf(Script script)
 {
     if (!script.engine.name.isEmpty())
         return inputError(
             AssignedLessonText::tr("this lesson does not run on Flotilla's own servers, "
                                    "so it cannot be graded; choose another one"));
-    const auto state = playLessonToEnd(script);
+    PureEngine engine(script.setup);
+    const auto state = playLessonToEnd(script, engine);
     if (!state)
         return state.error();
-    AssignedLesson lesson{{}, translatedLessonText((*state)->title), std::move(script), {}};
+    AssignedLesson lesson{
+        {}, translatedLessonText((*state)->title), std::move(script), {}, engine.runHash()};
     for (const Statement &statement : lesson.script.statements)
         lesson.identity += statement.text + u'\n';
     std::size_t number = 0;
@@ -159,35 +128,6 @@ Result<AssignedLesson> builtInAssignedLesson(int number)
     if (lesson)
         lesson->identity = QString::number(number);
     return lesson;
-}
-
-QStringList warningsAboutDefaults(const AssignedLesson &lesson)
-{
-    // The identity of a built-in lesson is a number, which is no scenario.
-    const auto script = parseScript(lesson.script.fileName, lesson.identity.toUtf8());
-    const auto alone = script ? assignedLessonOf(*script) : script.error();
-    QStringList warnings;
-    for (std::size_t place = 0; place < lesson.predictions.size(); ++place) {
-        const Prediction &prediction = lesson.predictions[place];
-        const QString answer = answerIn(alone, place);
-        if (answer.isEmpty() || answer == prediction.rightOptionsWords())
-            continue;
-        QStringList all;
-        QStringList sufficient;
-        for (const DifferingDefault &option : kDifferingDefaults) {
-            all << QString::fromUtf8(option.words);
-            if (answerIn(assignedLessonOf(withOptionOf(*script, option, lesson.script)), place)
-                == answer)
-                sufficient << all.back();
-        }
-        warnings << AssignedLessonText::tr(
-                        "\"%1\" has the answer %2 here, but %3 if the lesson is played alone, "
-                        "because an assignment has other defaults. For %3, write this in the "
-                        "lesson before you hand it out: %4")
-                        .arg(prediction.text, prediction.rightOptionsWords(), answer,
-                             sufficient.value(0, all.join(u", ")));
-    }
-    return warnings;
 }
 
 } // namespace flotilla::practice

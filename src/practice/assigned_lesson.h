@@ -27,11 +27,16 @@ struct Prediction {
 /// A lesson that is part of an assignment. Each of its predictions is one task.
 struct AssignedLesson {
     /// Identifies the lesson in Assignment::id(): the number of a built-in lesson, or the
-    /// statements of the teacher's own lesson, without comments.
+    /// statements of the teacher's own lesson, without comments. See also distinguishFrom().
     QString identity;
     QString title;
     Script script;
     std::vector<Prediction> predictions;
+    std::uint64_t runHash = 0; ///< The hash of all events of the lesson.
+
+    /// Changes `identity` if this lesson takes another course than `earlier`, which is the same
+    /// text as releases up to 0.14.0 have read it. Hand-ins then show which of the two was played.
+    void distinguishFrom(const Result<AssignedLesson> &earlier);
 };
 
 /// The answer stored in a hand-in if the student saw the outcome without making a prediction.
@@ -43,10 +48,5 @@ inline constexpr QLatin1StringView kSkippedAnswer("skipped");
 [[nodiscard]] Result<AssignedLesson> assignedLessonOf(Script script);
 /// Loads the built-in lesson with this number, and passes it to assignedLessonOf().
 [[nodiscard]] Result<AssignedLesson> builtInAssignedLesson(int number);
-
-/// Returns a warning for each prediction of a teacher's own `lesson` that has another answer if the
-/// lesson is played outside of an assignment, where three options have other defaults. The warning
-/// names the options to write.
-[[nodiscard]] QStringList warningsAboutDefaults(const AssignedLesson &lesson);
 
 } // namespace flotilla::practice

@@ -104,12 +104,19 @@ QString Assignment::id() const
 std::vector<Assignment> Assignment::parserEditionVariants() const
 {
     std::vector<Assignment> all{*this};
+    const auto add = [&all](const Assignment &variant) {
+        if (std::ranges::count(all, variant.id(), &Assignment::id) == 0)
+            all.push_back(variant);
+    };
+    Assignment earlier = *this;
+    for (const auto &[place, task] : earlierLessonTasks)
+        earlier.tasks[place].content = task;
+    add(earlier);
     for (const auto &own : situationTasksByEdition) {
-        Assignment edition = *this;
+        Assignment edition = earlier;
         for (const auto &[place, task] : own)
             edition.tasks[place].content = task;
-        if (std::ranges::count(all, edition.id(), &Assignment::id) == 0)
-            all.push_back(std::move(edition));
+        add(edition);
     }
     return all;
 }

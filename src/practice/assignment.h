@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -89,6 +90,12 @@ struct Assignment {
     std::vector<std::map<std::size_t, SituationTask>> situationTasksByEdition = {};
     /// Warnings that the teacher's logs may have been misread, each with file name and line.
     QStringList warnings = {};
+    /// The tasks of the teacher's own lessons as releases up to 0.14.0 have read them, with
+    /// kUncorrectedDefaults. The map is keyed by index in `tasks`.
+    std::map<std::size_t, PredictionTask> earlierLessonTasks = {};
+    /// If an own lesson or puzzle fails when it is played alone, the first such error. `tasks` then
+    /// has its earlier reading, so that students can continue and be graded.
+    std::optional<Error> errorWhenPlayedAlone = {};
 
     /// Parses the contents of an assignment file, which must be Unicode text. An error names the
     /// file and, where there is one, the faulty line or the line that opens the faulty block.
@@ -100,8 +107,9 @@ struct Assignment {
     /// the id. Letter case and spaces in the title are ignored.
     [[nodiscard]] QString id() const;
     /// Returns this assignment, followed by the variants that students with another release may
-    /// have seen. In a variant, another LogParserEdition has read the teacher's logs. A task stays
-    /// unchanged if that parser yields no question for it. No two results have the same id().
+    /// have seen. A variant has the earlierLessonTasks, and one LogParserEdition has read the
+    /// teacher's logs. A task stays unchanged if that parser yields no question for it. No two
+    /// results have the same id().
     [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
     /// Returns the tasks for `student`, with the per-student seeds derived from the name.
     [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;

@@ -228,13 +228,27 @@ private:
         return Error{missingEndError.toStdString(), Fault::BadInput};
     }
 
-    [[nodiscard]] Result<Script> readScriptBlock(const QString &missingEndError)
+    /// Makes a lesson or a puzzle from `block` with the function `make`. ScriptOrigin::Stored gives
+    /// the reading of releases up to 0.14.0.
+    template <typename Make>
+    [[nodiscard]] auto readScriptBlock(const QString &block, ScriptOrigin origin,
+                                       const Make &make) const -> decltype(make(Script()))
     {
-        const auto block = readBlock(missingEndError);
-        // Parse the script as a stored run, so that it plays the same way in every release. Grading
-        // a hand-in plays the script again.
-        return block ? parseScript(m_fileName, block->toUtf8(), {}, ScriptOrigin::Stored)
-                     : block.error();
+        auto script = parseScript(m_fileName, block.toUtf8(), {}, origin);
+        if (!script)
+            return script.error();
+        return make(*std::move(script));
+    }
+
+    /// Notes that the lesson or puzzle in `line` plays only in its earlier reading.
+    void noteErrorWhenPlayedAlone(const Error &error, qsizetype line)
+    {
+        const QString why = QString::fromStdString(error.message);
+        if (!m_assignment.errorWhenPlayedAlone)
+            m_assignment.errorWhenPlayedAlone =
+                why.startsWith(m_fileName + u':')
+                    ? Error{error.message, Fault::BadInput}
+                    : assignmentError(m_fileName + u':' + QString::number(line), why);
     }
 
     [[nodiscard]] QString addQuestions()
@@ -345,23 +359,46 @@ private:
 
     [[nodiscard]] QString addLesson()
     {
-        const auto own = [&]() -> Result<AssignedLesson> {
-            auto script =
-                readScriptBlock(tr("name a lesson by its number, or write your own below this "
-                                   "line, and then a line: end"));
-            return script ? assignedLessonOf(*std::move(script)) : script.error();
-        };
-        auto read =
-            m_taskLine.name.isEmpty() ? own() : builtInAssignedLesson(m_taskLine.name.toInt());
-        if (!read)
-            return errorTextOf(read);
-        if (read->title.isEmpty())
-            read->title = m_assignment.title;
+        if (!m_taskLine.name.isEmpty()) {
+            const auto lesson = builtInAssignedLesson(m_taskLine.name.toInt());
+            return lesson ? addPredictionTasks(*lesson) : errorTextOf(lesson);
+        }
+        const qsizetype line = m_nextLineIndex;
+        const auto block = readBlock(tr("name a lesson by its number, or write your own below this "
+                                        "line, and then a line: end"));
+        if (!block)
+            return errorTextOf(block);
+        auto alone = readScriptBlock(*block, ScriptOrigin::Written, assignedLessonOf);
+        const auto earlier = readScriptBlock(*block, ScriptOrigin::Stored, assignedLessonOf);
+        if (!alone) {
+            noteErrorWhenPlayedAlone(alone.error(), line);
+            return earlier ? addPredictionTasks(*earlier) : errorTextOf(alone);
+        }
+        if (earlier && earlier->predictions.size() == alone->predictions.size()) {
+            const auto lesson = placedLesson(*earlier);
+            for (std::size_t place = 0; place < lesson->predictions.size(); ++place)
+                m_assignment.earlierLessonTasks[m_assignment.tasks.size() + place] = {lesson,
+                                                                                      place};
+        }
+        alone->distinguishFrom(earlier);
+        return addPredictionTasks(*alone);
+    }
+
+    /// Returns `lesson` with the title and file name that it needs as the assignment's next task.
+    [[nodiscard]] std::shared_ptr<const AssignedLesson> placedLesson(AssignedLesson lesson) const
+    {
+        if (lesson.title.isEmpty())
+            lesson.title = m_assignment.title;
         // Give each lesson of the assignment a unique file name. Coursework::recordPrediction()
         // uses that name to find the task for a student's prediction.
-        read->script.fileName = QStringLiteral("%1, %2").arg(
+        lesson.script.fileName = QStringLiteral("%1, %2").arg(
             m_assignment.title, QString::number(m_assignment.tasks.size() + 1));
-        const auto lesson = std::make_shared<const AssignedLesson>(*std::move(read));
+        return std::make_shared<const AssignedLesson>(std::move(lesson));
+    }
+
+    [[nodiscard]] QString addPredictionTasks(const AssignedLesson &read)
+    {
+        const auto lesson = placedLesson(read);
         return appendTasks(lesson->predictions.size(), [&](std::size_t place) {
             return PredictionTask{lesson, place};
         });
@@ -374,12 +411,21 @@ private:
             ids << level.id;
         if (!m_taskLine.name.isEmpty() && !ids.contains(m_taskLine.name))
             return unknownWordError(m_taskLine.name, ids);
+        // A puzzle has no clients, snapshots or changes of members. So if it plays in both
+        // readings, the defaults make no difference, and it needs only one id.
         const auto own = [&]() -> Result<Puzzle> {
-            const auto script =
-                readScriptBlock(tr("write your own level below this line, and then a "
-                                   "line: end. Or name one puzzle: %1")
-                                    .arg(ids.join(u", ")));
-            return script ? puzzleOf(*script) : script.error();
+            const qsizetype line = m_nextLineIndex;
+            const auto block = readBlock(tr("write your own level below this line, and then a "
+                                            "line: end. Or name one puzzle: %1")
+                                             .arg(ids.join(u", ")));
+            if (!block)
+                return block.error();
+            auto alone = readScriptBlock(*block, ScriptOrigin::Written, puzzleOf);
+            if (alone)
+                return alone;
+            noteErrorWhenPlayedAlone(alone.error(), line);
+            auto earlier = readScriptBlock(*block, ScriptOrigin::Stored, puzzleOf);
+            return earlier ? earlier : alone;
         };
         const auto puzzle = m_taskLine.name.isEmpty() ? own() : builtInPuzzle(m_taskLine.name);
         if (!puzzle)

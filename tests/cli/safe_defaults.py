@@ -51,15 +51,13 @@ class OneRaft(InFolder):
         self.assertEqual((done.returncode, stored()), (0, ["hello"]), done.stderr)
         self.assertIn("disk 3 delay=7ms", Path("d/disks.txt").read_text(encoding="utf-8"))
 
-    def test_sheet_names_an_answer_that_depends_on_the_defaults_of_assignments(self) -> None:
-        def said(client: str) -> str:
-            lesson = f'cluster 5\n{client}\ntimeout S1\nrun 100ms\nsay "Cut off."\nask "Answered?" whether client C1 done\n'
-            lesson += 'partition {S1 S2}\ncall C1 put x 1\nrun 5s\nsay "Done."\n'
-            Path("a.txt").write_text(f'assignment "A"\nlesson\n{lesson}end\n', encoding="utf-8")
-            return call("sheet", "a.txt").stderr
-
-        self.assertRegex(said("client C1"), r'"Answered\?" has the answer No here, but Yes .*: client … retry=twice\n')
-        self.assertNotIn("has the answer", said("client C1 retry=twice"))
+    def test_sheet_refuses_a_lesson_that_fails_alone_unless_it_has_the_old_heading(self) -> None:
+        lesson = 'cluster 3\nsay "One."\nask "A leader?" whether leader\ncrash 3\nsay "Done."\n'
+        for heading, code in ("", 2), (self.HEADING, 0):
+            Path("a.txt").write_text(f'assignment "A"\nlesson\n{heading}{lesson}end\n', encoding="utf-8")
+            done = call("sheet", "a.txt")
+            self.assertEqual(done.returncode, code, done.stderr)
+            self.assertEqual("a.txt:6:" in done.stderr and self.HEADING in done.stderr, not heading)
 
 
 class Resume(InFolder):

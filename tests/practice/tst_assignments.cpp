@@ -558,7 +558,11 @@ private Q_SLOTS:
               "Class 3b\n\n1. Ada Lovelace <a1@x.org>\n2. Bo Li", "Ada Lovelace (a@x)\nBo Li b@x",
               "\"Lovelace, Ada\" <a@x>\nLi, Bo <b@x>", "Ada Lovelace <a@x>; Bo Li <b@x>;",
               "Ada Lovelace <a@x>,\nBo Li <b@x>", "1. Ada Lovelace,a@x\n2. Bo Li,b@x",
-              "Name,Group\nAda Lovelace <a@x>,A\nBo Li <b@x>,B"})
+              "Name,Group\nAda Lovelace <a@x>,A\nBo Li <b@x>,B",
+              "Ada Lovelace 20270042\nBo Li 20270043", "Ada Lovelace (20270042)\nBo Li [s123]",
+              "20270042 Ada Lovelace\n(20270043) Bo Li", "1. Ada Lovelace - 1001\n2. Bo Li: 1002",
+              "Lovelace, Ada 20270042\nLi, Bo 20270043", "Ada Lovelace 20270042\n\nBo Li 20270043",
+              "Class of 2027\n\nAda Lovelace 20270042\nBo Li 20270043"})
             QTest::newRow(QByteArray(roster).simplified().constData()) << QByteArray(roster);
     }
     void aListsNumbersAndAddressesAreNoPartOfAName() { readsRostersAsPeopleSaveThem(); }
@@ -569,6 +573,16 @@ private Q_SLOTS:
         QVERIFY(roster);
         for (const char *typed : {"lovelace ada", "ada@x.org", "2. Ada Lovelace <ada@x.org>"})
             QCOMPARE(roster->findStudent(QString::fromUtf8(typed)).value_or(0), 1U);
+    }
+
+    void aListedStudentIsFoundByHerNameAndByHerNumber()
+    {
+        const auto roster = Roster::read({}, "Bo Li 20270043\nAda Lovelace (20270042)");
+        QVERIFY(roster);
+        for (const char *typed : {"lovelace ada", "20270042", "20270042 Ada Lovelace"})
+            QCOMPARE(roster->findStudent(QString::fromUtf8(typed)).value_or(0), 1U);
+        QCOMPARE(studentsOf("张三20270042\nStudent 101\nStudent 102"),
+                 QStringLiteral("张三+Student 101+Student 102"));
     }
 
     void turnsOnlyNamesThatAreInverted()

@@ -1,3 +1,4 @@
+#include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
 #include "formats/scenario/parser.h"
 #include "formats/situation/situation_text.h"
@@ -92,6 +93,58 @@ private Q_SLOTS:
         const auto files = gradeHandIns(*assignment, folder + QStringLiteral("hand-ins"));
         QCOMPARE(gradesCsv(*assignment, *files, u',').replace("\r", ""),
                  bytesOf(folder + QStringLiteral("grades.csv")).replace("\r", ""));
+    }
+
+    /// Ada has seen the client starve with 0.14.0. Grace begins today, and sees it get its answer.
+    void eachStudentGetsThePointForTheLessonThatSheSaw()
+    {
+        const QDir released(releasedRoot() + QStringLiteral("/aa6f01dc"));
+        const QString oldFile = released.filePath(QStringLiteral("class/hand-ins/ada.txt"));
+        const QFileInfo stored =
+            QDir(released.filePath(QStringLiteral("work"))).entryInfoList(QDir::Files).first();
+        QVERIFY(QDir().mkpath(KeptWork::folder()));
+        QVERIFY(QFile::copy(stored.filePath(), KeptWork::folder() + u'/' + stored.fileName()));
+        const QByteArray text =
+            bytesOf(released.filePath(QStringLiteral("class/week6.assignment")));
+        const auto assignment = Assignment::read({}, text);
+        const auto keyOf = [](const Coursework &work) {
+            return std::get<PredictionTask>(work.tasks()[0].content)
+                .prediction()
+                .rightOptionsWords();
+        };
+        const Coursework ada(*assignment, QStringLiteral("Ada Lovelace"));
+        QVERIFY(ada.handIn() == *HandIn::read(bytesOf(oldFile)).at(0));
+        QCOMPARE(keyOf(ada), u"No");
+        Coursework grace(*assignment, QStringLiteral("Grace Hopper"));
+        QCOMPARE(keyOf(grace), u"Yes");
+        grace.answer(0, QStringLiteral("1"), true);
+
+        const QTemporaryDir folder;
+        QVERIFY(saveCopy(oldFile, folder.filePath(QStringLiteral("ada.txt"))));
+        QVERIFY(saveFile(folder.filePath(QStringLiteral("grace.txt")), grace.handIn().write({})));
+        auto files = *gradeHandIns(*assignment, folder.path());
+        QVERIFY(files.at(0).marks.at(0).isRight && files.at(1).marks.at(0).isRight);
+        files.pop_back();
+        QCOMPARE(gradesCsv(*assignment, files, u',').replace("\r", ""),
+                 bytesOf(released.filePath(QStringLiteral("class/grades.csv"))).replace("\r", ""));
+
+        // This is the step for upgrading, with which a teacher prints the old key again.
+        const QByteArray heading = QByteArray("lesson\n") + kOldRecordHeading.data() + '\n';
+        QCOMPARE(Assignment::read({}, QByteArray(text).replace("lesson\n", heading))->id(),
+                 ada.handIn().assignment);
+    }
+
+    void aLessonThatPlaysOnlyInItsOldReadingIsStillAssigned()
+    {
+        const auto read = [](const QByteArray &heading) {
+            return Assignment::read(QStringLiteral("a"),
+                                    "assignment \"A\"\nlesson\n" + heading
+                                        + "\ncluster 3\nsay \"One\"\nask \"A leader?\" whether "
+                                          "leader\ncrash 3\nsay \"Two\"\nend\n");
+        };
+        const auto assignment = read({});
+        QVERIFY(assignment && assignment->errorWhenPlayedAlone);
+        QCOMPARE(assignment->id(), read(kOldRecordHeading.data())->id());
     }
 
     void courseworkLeavesTheSettingsWholeAndACopyStays()

@@ -109,8 +109,9 @@ bool reportGrades(const practice::Assignment &assignment,
     const QString id = assignment.id();
     for (const practice::GradedFile &file : files) {
         if (!file.marks.empty() && file.handIn.assignment != id)
-            say(stderr, file.file.toStdString()
-                            + ": graded on the logs as an earlier version of Flotilla showed them");
+            say(stderr,
+                file.file.toStdString()
+                    + ": graded on the tasks as an earlier version of Flotilla showed them");
         if (file.state == practice::GradedFile::State::Missing) {
             ++missing;
             say(stderr, "missing: " + file.handIn.student.toStdString());

@@ -83,7 +83,8 @@ Result<Done> solveCustomPuzzles(const QString &fileName, practice::Assignment &a
         if (level == nullptr || !level->puzzle->id.isEmpty())
             continue;
         say(stderr, name.toStdString() + ": searching for a shortest solution");
-        const auto script = parseScript(name, level->puzzle->source.toUtf8());
+        const auto script =
+            parseScript(name, level->puzzle->source.toUtf8(), {}, ScriptOrigin::Stored);
         const auto solved = script ? solvePuzzle(*script) : script.error();
         if (!solved)
             return Error{solved.error().message, Fault::BadInput};
@@ -132,11 +133,12 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
         return assignment.error();
     for (const QString &doubt : std::as_const(assignment->warnings))
         complain(doubt.toStdString());
-    for (const practice::Task &task : assignment->tasks)
-        if (const auto *asked = std::get_if<practice::PredictionTask>(&task.content);
-            asked != nullptr && asked->index == 0)
-            for (const QString &warning : practice::warningsAboutDefaults(*asked->lesson))
-                complain(verb.files().constFirst().toStdString() + ": " + warning.toStdString());
+    if (const auto &error = assignment->errorWhenPlayedAlone)
+        return Error{error->message
+                         + ". The window and grade still read these lines as Flotilla 0.14.0 did. "
+                           "To print that key, put this line above the cluster line: "
+                         + kOldRecordHeading.data(),
+                     Fault::BadInput};
     if (auto solved = solveCustomPuzzles(verb.files().constFirst(), *assignment); !solved)
         return solved;
     const SheetPdfs pdfs = sheetPdfsOf(

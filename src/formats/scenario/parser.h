@@ -27,7 +27,7 @@ inline constexpr std::uint64_t kMostTerm = std::uint64_t{1} << 52;
 
 enum class ScriptOrigin : std::uint8_t {
     Written,
-    /// A part of an assignment, or a file that an earlier version may have stored. Such a script
+    /// A file or a part of an assignment that an earlier version may have stored. Such a script
     /// must always replay the same way. So its options default to kUncorrectedDefaults,
     /// line::Do::mayBeIgnored is set on its actions, and parseScript() may use Naming::AsWritten.
     Stored,

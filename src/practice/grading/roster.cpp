@@ -63,10 +63,10 @@ QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
 /// position of an accent in its word is ignored, because Vietnamese has both "Hoà" and "Hòa".
 bool haveNoConflictingAccents(const QString &one, const QString &other)
 {
-    auto others = lettersAndAccentsOf(other);
+    auto others = lettersAndAccentsOf(withoutStudentNumber(other));
     // Pair equal words first, because two words of a name may differ in their accents only.
     decltype(others) unpaired;
-    for (const auto &word : lettersAndAccentsOf(one))
+    for (const auto &word : lettersAndAccentsOf(withoutStudentNumber(one)))
         if (!others.removeOne(word))
             unpaired << word;
     return std::ranges::equal(unpaired, others, [](const auto &left, const auto &right) {
@@ -122,6 +122,7 @@ Result<Roster> Roster::read(const QString &fileName, const QByteArray &bytes)
                               .arg(row.join(u' ').simplified().left(kMostStudentNameChars), why));
     if (roster.m_students.empty())
         return rosterError(fileName, QStringLiteral("it has no student; write one name per line"));
+    roster.removeNumbersFromNames();
     return roster;
 }
 
@@ -212,8 +213,13 @@ QString Roster::addStudentFromRow(QStringList row)
         return QStringLiteral("has a line end in its name; check its quotation marks");
     if (isNonStudentRow(name, row))
         return {};
-    const QStringList halves = parts.size() == 1 ? name.split(u',') : parts;
-    keys << normalizedStudentName(name) << sortedNameKey(name)
+    // Moodle calls an anonymous student "Participant 1234".
+    const QString bare = m_format == Format::Plain ? withoutStudentNumber(name) : name;
+    if (bare != name)
+        keys << normalizedStudentName(studentNumberIn(name)) << normalizedStudentName(name)
+             << sortedNameKey(name);
+    const QStringList halves = parts.size() == 1 ? bare.split(u',') : parts;
+    keys << normalizedStudentName(bare) << sortedNameKey(bare)
          << normalizedStudentName(halves.join(u' '))
          << normalizedStudentName(halves.mid(1).join(u' ') + halves.value(0));
     keys.removeDuplicates();
@@ -221,8 +227,23 @@ QString Roster::addStudentFromRow(QStringList row)
         m_studentsByNameOrId.insert(key, m_students.size());
     m_studentsByPlatformId.insert(row.value(m_platformIdColumn).remove(formatting),
                                   m_students.size());
-    m_students.push_back({name, naturalNameOf(parts), std::move(row)});
+    m_students.push_back(
+        {name, naturalNameOf(parts.size() == 1 ? QStringList{bare} : parts), std::move(row)});
     return {};
+}
+
+void Roster::removeNumbersFromNames()
+{
+    if (m_format != Format::Plain)
+        return;
+    QHash<QString, int> counts;
+    for (const Student &student : m_students)
+        ++counts[withoutStudentNumber(student.name)];
+    for (Student &student : m_students)
+        if (const QString bare = withoutStudentNumber(student.name); counts[bare] == 1)
+            student.name = bare;
+        else if (bare != student.name)
+            student.firstNameFirst = student.name;
 }
 
 QString Roster::summary() const

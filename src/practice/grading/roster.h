@@ -19,7 +19,8 @@ public:
         MoodleWorksheet, ///< Moodle's grading worksheet for one assignment.
     };
     struct Student {
-        /// The roster's name after withoutListSyntax(), or an id if the row has no name.
+        /// The roster's name after withoutListSyntax(), or an id if the row has no name. It keeps a
+        /// student number only if another student has the same name.
         QString name;
         /// The name as a student would type it: "Ada Lovelace" for "Lovelace, Ada". Names in
         /// Chinese or Korean script keep the family name first.
@@ -78,6 +79,8 @@ private:
     /// Adds the student in `row`, and skips rows that are not students. Returns an error message,
     /// or "" on success.
     [[nodiscard]] QString addStudentFromRow(QStringList row);
+    /// Removes the student numbers from the names, except where they tell namesakes apart.
+    void removeNumbersFromNames();
 
     RosterTable m_table;
     Format m_format = Format::Plain;

@@ -46,9 +46,25 @@ bool hasPattern(const QString &text, const char *pattern)
     return text.contains(QRegularExpression(QLatin1StringView(pattern)));
 }
 
+/// Matches a student number at the beginning or the end of a line that also has a name, with its
+/// brackets or dash. Group 1 is the number, which has at least three digits, and may have letters.
+const QRegularExpression &studentNumberPattern()
+{
+    static const QRegularExpression number(
+        QStringLiteral(R"((?m)(?|^ *[(\[（#]?%1[)\]）:]?(?: +(?:[-–] +)?|(?=\p{Han}))(?=\p{L}))"
+                       R"(|(?:(?<=[\p{L}\p{M}.])(?::? +(?:[-–] +)?#?| *[(\[（])|(?<=\p{Han})))"
+                       R"(%1[)\]）]? *$))")
+            .arg(u"([A-Za-z]{0,3}\\d{3}[\\dA-Za-z/-]*)"));
+    return number;
+}
+
 bool hasTableSyntax(const QString &text)
 {
-    return hasPattern(withoutListSyntax(text), kTableSyntaxPattern);
+    // In "Lovelace, Ada 20270042", the comma is part of the name.
+    const QString list = withoutListSyntax(text);
+    const bool hasInvertedNames =
+        hasPattern(list, R"((?m)^(?:\S*\d{5}\S* [^ ,]+, \p{L}|[^ ,]+, [^,]+\d{5}))");
+    return hasPattern(hasInvertedNames ? withoutStudentNumber(list) : list, kTableSyntaxPattern);
 }
 
 qsizetype filledCellCount(const QStringList &row)
@@ -173,11 +189,15 @@ RosterTable tableWithoutHeading(QString text, const QString &separators)
     text.replace(nextRecipient, QStringLiteral("\\1\n"));
     const auto top = title.match(text);
     const QString rest = text.mid(top.capturedLength());
+    const QString first = withoutListSyntax(top.captured(1));
+    const QString others = withoutListSyntax(rest);
+    const qsizetype numberSize = studentNumberIn(others).size();
     const bool hasTitle =
         top.hasMatch()
-        && (hasTableSyntax(rest) ? !hasPattern(top.captured(1), "@|,[^ ,]")
-                                 : hasPattern(withoutListSyntax(top.captured(1)), kNoName)
-                                       && !hasPattern(withoutListSyntax(rest), kNoName));
+        && (hasTableSyntax(rest)
+                ? !hasPattern(top.captured(1), "@|,[^ ,]")
+                : hasPattern(first, kNoName) && !hasPattern(withoutStudentNumber(others), kNoName)
+                      && (numberSize == 0 || numberSize != studentNumberIn(first).size()));
     if (hasTitle)
         text = rest;
     if (!hasTableSyntax(text))
@@ -255,6 +275,16 @@ QString withoutListSyntax(QString text)
         QStringLiteral(R"((?<=[\p{L}\p{M}."])(?: *<%1>| *\(%1\)| +(?:[-–] +)?%1))")
             .arg(kEmailPattern));
     return text.remove(marker).remove(address);
+}
+
+QString studentNumberIn(const QString &text)
+{
+    return studentNumberPattern().match(text).captured(1);
+}
+
+QString withoutStudentNumber(QString text)
+{
+    return text.remove(studentNumberPattern());
 }
 
 QString emailAddressIn(const QString &text)

@@ -34,6 +34,11 @@ struct RosterTable {
 /// Returns `text` without what a list adds to the name in each line: a number or a bullet before
 /// it, and an email address behind it. "1. Ada Lovelace <ada@example.org>" becomes "Ada Lovelace".
 [[nodiscard]] QString withoutListSyntax(QString text);
+/// Returns the student number before or behind the name in `text`, as in "Ada Lovelace (20270042)".
+/// Returns "" if there is none.
+[[nodiscard]] QString studentNumberIn(const QString &text);
+/// Returns the name in `text` without its studentNumberIn().
+[[nodiscard]] QString withoutStudentNumber(QString text);
 /// Returns the first email address in `text`, or "" if there is none.
 [[nodiscard]] QString emailAddressIn(const QString &text);
 
