@@ -803,10 +803,6 @@
         <source>The editor for logs reads these lines differently. Write each like “S1: 1 1 2 crashed”.</source>
         <translation>日志编辑器对这些行有不同的解读。请把每一行写成“S1: 1 1 2 crashed”的形式。</translation>
     </message>
-    <message>
-        <source>&quot;%1&quot; has the answer %2 here, but %3 if the lesson is played alone, because an assignment has other defaults. For %3, write this in the lesson before you hand it out: %4</source>
-        <translation>“%1”在这里的答案是“%2”，单独运行该课程时却是“%3”，因为作业的默认值不同。要得到“%3”，请在分发之前在课程中写上：%4</translation>
-    </message>
 </context>
 <context>
     <name>Backends</name>
@@ -11295,6 +11291,10 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <source>“%1” is not a term. Write the term of that entry in its place, as a number.</source>
         <translation>“%1”不是任期。请在该位置用数字写出这个条目的任期。</translation>
     </message>
+    <message>
+        <source>the name “%1” has more than %2 characters. Shorten it.</source>
+        <translation>名称“%1”超过 %2 个字符。请缩短它。</translation>
+    </message>
 </context>
 <context>
     <name>RuleWords</name>
@@ -11496,6 +11496,10 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>repeat your later actions</source>
         <translation>重复你的后续操作</translation>
+    </message>
+    <message>
+        <source>delete the branch</source>
+        <translation>删除分支</translation>
     </message>
 </context>
 <context>
@@ -12357,6 +12361,42 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>A name gets hyphens for its spaces: %1.</source>
         <translation>名称中的空格会变成连字符：%1。</translation>
+    </message>
+    <message>
+        <source>Read as a server, but may be none: %1.</source>
+        <translation>已读作服务器，但可能不是：%1。</translation>
+    </message>
+    <message>
+        <source>A term, vote or state is taken from the words of a label: %1.</source>
+        <translation>任期、投票或状态取自标签中的文字：%1。</translation>
+    </message>
+    <message>
+        <source>Read as the command of the last entry: %1. For a state, write leader or crashed.</source>
+        <translation>已读作最后一个条目的命令：%1。要表示状态，请写 leader 或 crashed。</translation>
+    </message>
+    <message>
+        <source>Text that names a server is not read: %1 in line %2.</source>
+        <translation>提到服务器的文字未被读取：第 %2 行的 %1。</translation>
+    </message>
+    <message>
+        <source>A name gets hyphens for its spaces and signs: %1.</source>
+        <translation>名称中的空格和符号已换成连字符：%1。</translation>
+    </message>
+    <message>
+        <source>a name is one word</source>
+        <translation>名称只有一个词</translation>
+    </message>
+    <message>
+        <source>a name is the whole cell or label</source>
+        <translation>名称是整个单元格或标签</translation>
+    </message>
+    <message>
+        <source>the first line is a server</source>
+        <translation>第一行是一台服务器</translation>
+    </message>
+    <message>
+        <source>the first line has the indexes</source>
+        <translation>第一行是索引</translation>
     </message>
 </context>
 <context>
@@ -16278,6 +16318,27 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     </message>
 </context>
 <context>
+    <name>flotilla::BranchBin</name>
+    <message>
+        <source>The branch “%1” is restored.</source>
+        <translation>分支“%1”已恢复。</translation>
+    </message>
+    <message>
+        <source>The branch “%1” is deleted.</source>
+        <translation>分支“%1”已删除。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The branch “%1” is deleted, and %n that started from it.</source>
+        <translation>
+            <numerusform>分支“%1”已删除，从它开始的 %n 个分支也已删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore it</source>
+        <translation>恢复</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::BranchGuide</name>
     <message>
         <source>Branch “%1” continues at %2 s.</source>
@@ -16425,10 +16486,6 @@ Double-click: continue this branch</source>
 </context>
 <context>
     <name>flotilla::BuiltInBackend</name>
-    <message>
-        <source>%1. The run continues, but it is not stored: if the program crashes, the run is lost. Save the run before you close the window.</source>
-        <translation>%1。运行继续，但没有存储：如果程序崩溃，运行将丢失。请在关闭窗口前保存运行。</translation>
-    </message>
     <message>
         <source>External clients cannot connect to a simulated cluster, because its servers have no sockets.</source>
         <translation>外部客户端无法连接模拟的集群，因为它的服务器没有套接字。</translation>
@@ -17732,6 +17789,10 @@ Double-click: continue this branch</source>
         <source>%1 is still being written.</source>
         <translation>%1 仍在写入中。</translation>
     </message>
+    <message>
+        <source>Your last changes are not stored: %1. If you close the window now, they are lost. To keep them, cancel and free some space.</source>
+        <translation>你最近的更改没有存储：%1。如果现在关闭窗口，这些更改将丢失。要保留它们，请取消并腾出空间。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::FilmDialog</name>
@@ -18465,20 +18526,6 @@ Double-click: continue this branch</source>
     <message>
         <source>%1 – Flotilla</source>
         <translation>%1 – Flotilla</translation>
-    </message>
-    <message>
-        <source>The branch “%1” is deleted.</source>
-        <translation>分支“%1”已删除。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The branch “%1” is deleted, and %n that started from it.</source>
-        <translation>
-            <numerusform>分支“%1”已删除，从它开始的 %n 个分支也已删除。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Restore it</source>
-        <translation>恢复</translation>
     </message>
     <message>
         <source>Practice</source>
@@ -20726,6 +20773,13 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
+    <name>flotilla::RunNotes</name>
+    <message>
+        <source>the folder %1 is gone</source>
+        <translation>文件夹 %1 已不存在</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::RunNotices</name>
     <message>
         <source>%1 stays down: %2</source>
@@ -20849,10 +20903,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Back to &amp;your run</source>
         <translation>回到你的运行(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>The title and bookmarks of this run are not stored: %1. Free some space, or save the run in another place.</source>
-        <translation>这次运行的标题和书签没有保存：%1。请腾出空间，或把运行保存到其他位置。</translation>
     </message>
     <message>
         <source>Back to &amp;your earlier run</source>
@@ -22121,6 +22171,13 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Try x=1</source>
         <translation>试试 x=1</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::UnstoredWork</name>
+    <message>
+        <source>Your last changes are not stored yet: %1. Flotilla keeps trying. Free some space, or save the run in another place.</source>
+        <translation>你最近的更改尚未存储：%1。Flotilla 会继续尝试。请腾出空间，或把运行保存到其他位置。</translation>
     </message>
 </context>
 <context>
