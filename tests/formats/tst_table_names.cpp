@@ -206,6 +206,8 @@ private Q_SLOTS:
         add("S1: 1 1\nS2: 1\nNew York: 1 1", "S1: 1 1;S2: 1;New-York: 1 1", "“New York”");
         add("S1: 1 1\n\ncluster-b: 1", "S1: 1 1;cluster-b: 1", "“cluster-b”");
         add("Primary,1,2\nS2,1,1\nS3,1,", "Primary: 1 2;S2: 1 1;S3: 1", "Two readings");
+        add("Bern: 1 1\nOslo: 1\nDue date: 1 1", "Bern: 1 1;Oslo: 1;Due-date: 1 1", "“Due date”");
+        add("Bern,1,1\nOslo,1,\nDue date,1,1", "Bern: 1 1;Oslo: 1;Due-date: 1 1", "“Due date”");
         add("S1 and S2 have crashed.\nS1: 1 1\nS2: 1", "S1: 1 1;S2: 1", "have crashed.” in line 1");
         add("S1: 1 1\nS2: 1\n\n# server 2 is down", "S1: 1 1;S2: 1", "line 4");
         add("New York is down\nNew York: 1 1\nBern: 1", "New-York: 1 1;Bern: 1", "is down");

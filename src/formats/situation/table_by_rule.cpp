@@ -186,13 +186,12 @@ void addNames(NamePlaces &places, const QList<RowLabel> &labels)
     }
 }
 
-/// True if `name` differs in its form from the other `names` of the table, as "client id" does from
-/// "Berlin", and "Written by" from "S1".
+/// True if `name` differs in its form from the other `names` of the table, as "client id" and
+/// "Due date" do from "Berlin", and "New York" from "S1".
 bool standsOut(const Span &name, const QList<Span> &names)
 {
-    const auto isPhrase = [](const Span &words) {
-        return words.text.contains(u' ') && words.text.front().isLower();
-    };
+    static const QRegularExpression phrase(uR"(^\p{Ll}.* |^\p{Lu}.* \p{Ll}+$)"_s);
+    const auto isPhrase = [](const Span &words) { return words.text.contains(phrase); };
     return !isTypicalSpan(name) && !endsWithDigit(name)
            && (std::ranges::any_of(names, isTypicalSpan)
                || (isPhrase(name) && !std::ranges::all_of(names, isPhrase)));
