@@ -40,6 +40,8 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_user->view().servers[0].up);
         for (const MessageView &flight : m_user->view().inFlight)
             QVERIFY(flight.doomed || flight.message->from != Names::serverId(0));
+        QCOMPARE(m_user->headline(), QStringLiteral("S1, the leader, crashes."));
+        QVERIFY(m_user->canvas().headline().detail.starts_with("Its messages are lost."));
         m_user->save(QStringLiteral("saved.flotilla"));
         QVERIFY(m_user->contentOf(QStringLiteral("saved.flotilla"))
                     .contains("crash S1\ndrop from=S1\n"));

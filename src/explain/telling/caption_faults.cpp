@@ -227,7 +227,14 @@ std::string CaptionWriter::reasonOf(const fact::Health &health) const
 
 News CaptionWriter::captionFor(const fact::Health &health) const
 {
-    return {titleOf(health), reasonOf(health)};
+    const auto *drop = m_step.find<fact::GenericAction>();
+    if (drop == nullptr)
+        return {titleOf(health), reasonOf(health)};
+    const std::string loss =
+        m_actors.size() == 1
+            ? phrase("News", "Its messages are lost.")
+            : phrase("News", "The messages of %1 are lost.").arg(name(drop->sender));
+    return {titleOf(health), followedBy(loss, reasonOf(health))};
 }
 
 std::string CaptionWriter::titleOf(const fact::NetworkChange &network) const

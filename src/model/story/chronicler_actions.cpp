@@ -150,6 +150,8 @@ bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
         return false; // Another fact describes the effect.
     if (isCurrentActionOneOf<act::Inject>())
         return acted.kind == fact::GenericAction::Kind::Forgery;
+    if (acted.dropsAllOfSender() && lastStep.at == m_now && lastStep.isCrashOf(acted.sender))
+        return true; // It joins the step of the crash.
     if (acted.isByUser || (isCurrentActionOneOf<act::Drop>() && acted.hasClientRequest)
         || (isCurrentActionOneOf<act::Drop>() && acted.isSenderDown
             && m_nextActionAuthor != Author::Lesson))

@@ -53,6 +53,13 @@ struct GenericAction {
     /// True if a client's request is among the dropped or duplicated messages.
     bool hasClientRequest = false;
 
+    /// True if the action has dropped messages, and has selected them by their sender alone.
+    [[nodiscard]] bool dropsAllOfSender() const
+    {
+        return sender.isServer() && text.starts_with("drop from=")
+               && text.find(' ') == text.rfind(' ');
+    }
+
     static void fields(auto &it, auto &&visit)
     {
         visit("what", it.kind);

@@ -84,6 +84,10 @@ bool StoryBuilder::continuesStep(const StoryFact &next) const
     if (lastStep.at.isNever() || next.at - lastStep.at >= kStepStaysOpenFor
         || next.as<fact::Violated>())
         return false;
+    if (const auto *drop = next.as<fact::GenericAction>(); drop && drop->dropsAllOfSender()
+                                                           && next.at == lastStep.at
+                                                           && lastStep.isCrashOf(drop->sender))
+        return true;
     const bool isNewActor = next.who.isServer() && !lastStep.actors.contains(next.who);
     if (const auto *rival = next.as<fact::StartedElection>();
         rival && isNewActor && !rival->isPreVote

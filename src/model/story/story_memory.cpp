@@ -160,6 +160,12 @@ void StoryMemory::remember(const StoryFact &fact)
     rememberFaultFact(fact);
 }
 
+bool StoryMemory::LastStep::isCrashOf(NodeId server) const
+{
+    const StoryFact crash{{}, at, {}, {}, fact::Health{fact::Health::Change::Crash}};
+    return groupKey == crash.groupKey() && server.isServer() && actors.contains(server);
+}
+
 void StoryMemory::rememberStep(const StoryFact &fact)
 {
     if (fact.stepRole == StoryFact::StepRole::OpensStep) {

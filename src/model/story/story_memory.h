@@ -177,6 +177,9 @@ struct StoryMemory {
         bool isClientStep = false;
         /// The number of uncaptioned candidacies and client retries since the step began.
         std::uint32_t uncaptionedRetryCount = 0;
+
+        /// True if the step is a crash, and `server` is among those that have crashed.
+        [[nodiscard]] bool isCrashOf(NodeId server) const;
     };
 
     Index committed;                    ///< The highest index known to be committed.
