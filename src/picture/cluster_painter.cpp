@@ -105,23 +105,16 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
         above.push_back(sign.box);
     }
     std::ranges::move(placeServerNotes(drawing, room), std::back_inserter(labels));
-    std::vector<Label> ports = placePorts(drawing, room);
+    const std::vector<Label> ports = placePorts(drawing, room);
     std::ranges::move(drawSets(drawing, room), std::back_inserter(labels));
     for (const Label &label : labels)
         above.push_back(label.box);
-    for (const MessagePlace &one : places) // a command's text matters more than a port
-        if (const Message &message = *view.inFlight[one.index].message;
-            message.from.isClient() || message.to.isClient())
-            std::erase_if(ports, [&one](const Label &port) {
-                return one.figure.touches(TurnedBox::of(port.box));
-            });
-    for (const Label &port : ports)
-        above.push_back(port.box);
 
     drawLinkMarks(drawing);
     const std::size_t clients = std::min(view.clients.size(), layout.clients.size());
     for (std::size_t i = 0; i < clients; ++i)
         drawClientWay(drawing, view.clients[i]);
+    drawPorts(drawing, ports);
     const qreal opacity = painter.opacity();
     if (showsContradictingSets(drawing))
         painter.setOpacity(opacity * kRecedingOpacity);
@@ -137,7 +130,6 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
         drawClientCard(drawing, view.clients[i], layout.clients[i]);
     for (const LinkSign &sign : worded)
         drawLinkSign(drawing, sign);
-    drawPorts(drawing, ports);
     drawLabels(drawing, labels);
     painter.restore();
 }

@@ -23,41 +23,115 @@ constexpr qreal kWidestFirstWord = 3.9;
 constexpr qreal kWidestCutWord = 3.1; ///< About five letters, without the ellipsis.
 constexpr qreal kShortestLinkForTags = 3.2;
 
-/// Returns the first word of `sentence`, without quotes and final punctuation. A long word is cut.
-/// An ellipsis shows that more follows.
-QString firstWordOf(QStringView sentence)
+constexpr qsizetype kLongestComparedText = 1000; ///< In characters.
+/// The number of entries that are searched for the command before a token's.
+constexpr std::size_t kMostEntriesBeforeCommand = 16;
+
+/// Returns the words of `sentence`, without the quotes around it.
+QList<QStringView> wordsOfSentence(QStringView sentence)
 {
     if (sentence.size() > 2 && sentence.startsWith(u'"') && sentence.endsWith(u'"'))
-        sentence = sentence.mid(1, sentence.size() - 2).trimmed();
-    QStringView word = sentence.left(kLongestLabel);
-    const bool hasMoreWords = word.contains(u' ');
-    word = word.left(word.indexOf(u' '));
+        sentence = sentence.mid(1, sentence.size() - 2);
+    return sentence.left(kLongestComparedText).split(u' ', Qt::SkipEmptyParts);
+}
+
+/// Returns `word` without quotes and final punctuation.
+QStringView bareWord(QStringView word)
+{
     while (word.size() > 1 && QStringView(u",.:;!?\"").contains(word.back()))
         word.chop(1);
     while (word.size() > 1 && word.front() == u'"')
         word = word.mid(1);
-    if (word.isEmpty())
-        return {};
-    // A script without spaces can end after any character, so it needs no ellipsis.
-    const QString mark = isInUnspacedScript(word.front()) ? QString() : QStringLiteral("…");
+    return word;
+}
+
+/// Returns the part of `word` that a token has room for.
+QStringView fittingPartOf(QStringView word)
+{
+    word = word.left(kLongestLabel);
     if (roughWidthOf(word.toString()) <= kWidestFirstWord)
-        return word.toString() + (hasMoreWords ? mark : QString());
+        return word;
     const TextCuts cuts(word);
     qsizetype end = cuts.extendedToGraphemes({0, 1}).to;
     for (qsizetype at = end + 1; roughWidthOf(word.left(at).toString()) <= kWidestCutWord; ++at)
         if (!cuts.splitsGrapheme(at))
             end = at;
-    return word.left(end).toString() + mark;
+    return word.left(end);
 }
 
-/// Returns a text such as "x=1", "no-op", or the first word of a sentence. It is never empty.
-QString entryTagText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
+/// Returns the position from which a token shows `word`, so that it differs from `other`.
+qsizetype startOfDifference(QStringView word, QStringView other)
 {
-    QString text = entryText(view, entry, at, log);
+    const qsizetype same = std::ranges::mismatch(word, other).in1 - word.begin();
+    if (same < fittingPartOf(word).size() || same == word.size())
+        return 0;
+    const TextCuts cuts(word);
+    const qsizetype number = cuts.extendedToNumbers({same, same + 1}).from;
+    return same - number < fittingPartOf(word.mid(number)).size()
+               ? number
+               : cuts.extendedToGraphemes({same, same + 1}).from;
+}
+
+/// Returns the first word in which `sentence` differs from `before`, or else its first word. A long
+/// word is cut. One ellipsis shows that this is only a part.
+QString distinctWordOf(QStringView sentence, QStringView before)
+{
+    const QList<QStringView> words = wordsOfSentence(sentence);
+    const QList<QStringView> others = wordsOfSentence(before);
+    if (words.isEmpty())
+        return {};
+    const auto [own, other] = std::ranges::mismatch(words, others, {}, bareWord, bareWord);
+    const bool differs = own != words.end();
+    const QStringView word = bareWord(differs ? *own : words.front());
+    const qsizetype start =
+        differs && other != others.end() ? startOfDifference(word, bareWord(*other)) : 0;
+    const QString part = fittingPartOf(word.mid(start)).toString();
+    // A script without spaces can be cut at any character, so it needs no ellipsis.
+    const QString mark = isInUnspacedScript(word.front()) ? QString() : QStringLiteral("…");
+    if (start + part.size() < word.size())
+        return part + mark;
+    if (start > 0 || (differs && own != words.begin()))
+        return mark + part;
+    return words.size() > 1 ? part + mark : part;
+}
+
+/// Returns the command that precedes the newest entry of `request`, or nullptr. The sender may lose
+/// its entries while the message is in flight, so any log with the preceding entry is used.
+const Entry *commandBefore(const ClusterView &view, const AppendEntries &request)
+{
+    const std::vector<Entry> &sent = request.entries;
+    std::size_t left = kMostEntriesBeforeCommand;
+    for (auto entry = std::next(sent.rbegin()); entry != sent.rend() && left > 0; ++entry, --left)
+        if (entry->command)
+            return &*entry;
+    const auto commandIn = [&](const Log &log) -> const Entry * {
+        Index at = request.prevLogIndex;
+        if (!log.has(at) || log.termAt(at) != request.prevLogTerm)
+            return nullptr;
+        for (std::size_t tries = left; tries > 0 && log.has(at); --tries, at = at.previous())
+            if (log.at(at).command)
+                return &log.at(at);
+        return nullptr;
+    };
+    for (const ServerView &server : view.servers)
+        if (const Entry *found = commandIn(server.log))
+            return found;
+    return commandIn(view.history.committed);
+}
+
+/// Returns the text for the newest entry of `request`: "x=1", "no-op", or a word of a sentence. It
+/// is never empty. `log` is the sender's.
+QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
+{
+    const Entry &entry = request.entries.back();
+    QString text = entryText(view, entry, request.prevLogIndex.plus(request.entries.size()), log);
     const bool isSentence = entry.command && !entry.configuration() && keyLengthOf(text) == 0
                             && (text.startsWith(u'"') || !callIn(entry.value()));
-    if (isSentence)
-        text = firstWordOf(text);
+    if (isSentence) {
+        const Entry *before = commandBefore(view, request);
+        text =
+            distinctWordOf(text, before != nullptr ? entryText(view, *before, {}, log) : QString());
+    }
     return text.isEmpty() ? QStringLiteral("…") : text;
 }
 
@@ -96,8 +170,7 @@ EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view,
         return {};
     const std::size_t count = request->entries.size();
     EntryTag tag;
-    tag.text =
-        entryTagText(view, request->entries.back(), request->prevLogIndex.plus(count), sender->log);
+    tag.text = entryTagText(view, *request, sender->log);
     tag.type = tagFontSizeIn(layout);
     if (const std::size_t others = count - flight.repeated - 1; others > 0) {
         tag.more = QStringLiteral("+%1").arg(others);

@@ -31,6 +31,8 @@ QString legendWords(LegendItem item, LegendBrevity brevity, const QString &leade
         return namesOutline ? Text::tr("dashed: not committed") : Text::tr("not committed");
     case LegendItem::EntryTerm:
         return isShort ? Text::tr("term") : Text::tr("digit and colour: term");
+    case LegendItem::MessageIndex:
+        return Text::tr("index of the entry");
     case LegendItem::OnDisk:
         return Text::tr("on disk");
     case LegendItem::InCache:
@@ -64,6 +66,18 @@ qreal signWidth(LegendItem item, qreal em)
     return em * 2.1;
 }
 
+Message messageWithSecondEntry()
+{
+    AppendEntries request;
+    request.prevLogIndex = Index{1};
+    request.entries.resize(1);
+    Message message;
+    message.from = message.to = Names::serverId(0);
+    message.term = Term{1};
+    message.body = std::move(request);
+    return message;
+}
+
 void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
 {
     const qreal em = drawing.layout.readingSize;
@@ -79,6 +93,8 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
         drawEntryShape(drawing, cell, Term{1}, true);
         return drawing.lettering.draw(at, QStringLiteral("1"), {em * 0.8, true},
                                       drawing.theme.termInk(Term{1}));
+    case LegendItem::MessageIndex:
+        return drawFigure(drawing, messageWithSecondEntry(), at, {1, 0}, em * 0.55, 0);
     case LegendItem::OnDisk:
         return drawPlaceMark(drawing, bar, EntryPlace::Disk, 0);
     case LegendItem::InCache:

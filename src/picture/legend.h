@@ -16,6 +16,7 @@ enum class LegendItem {
     Saving,
     InMemory,
     Compared,
+    MessageIndex,
     WaitsForSave,
     CommitIndex,
     MatchIndex,

@@ -64,7 +64,6 @@ struct Shape {
     const Room *room = nullptr; ///< with everything that is drawn; null if nothing can cover it
     std::size_t below = 0;      ///< the number of its boxes that are not above this figure
     EntryTag tag = {};
-    bool isBare = false;  ///< a command without room for its text
     bool isQuiet = false; ///< as MessagePlace::isSmall
 };
 
@@ -108,23 +107,6 @@ struct FigureText {
     }
 };
 
-/// A client's command whose text would be covered shrinks to a plain capsule. room: has all that
-/// lies above the messages.
-void shrinkCoveredCommands(const Drawing &drawing, std::vector<MessagePlace> &places, Room room)
-{
-    const MessageSizes &sizes = drawing.layout.message;
-    for (auto place = places.rbegin(); place != places.rend() && place->hasText; ++place) {
-        const Message &message = *drawing.view.inFlight[place->index].message;
-        if (message.from.isClient()
-            && !room.isFree(
-                FigureText::ofCommand(drawing, message).boxAt(place->centre, drawing.lettering), 1)) {
-            place->hasText = false;
-            place->figure = {place->centre, {1, 0}, sizes.along + 1.3, sizes.across + 1};
-        }
-        room.take(place->figure);
-    }
-}
-
 /// One message in flight.
 class MessagePainter {
 public:
@@ -165,7 +147,7 @@ public:
             return;
         const bool client = m_message.from.isClient();
         const QColor colour = client ? m_theme.quiet : m_theme.termEdge(m_message.term);
-        const QSizeF capsule = capsuleSize();
+        const QSizeF capsule = capsuleOf(m_drawing.layout, m_message);
         const qreal from = client ? std::min(std::abs(m_heading.x()) * capsule.width() / 2
                                                  + std::abs(m_heading.y()) * capsule.height() / 2,
                                              travelled)
@@ -357,21 +339,14 @@ private:
         drawCrown(m_painter, m_centre - m_heading * (m_half * 0.12), m_half * 0.62, look.ink);
     }
 
-    [[nodiscard]] QSizeF capsuleSize() const
-    {
-        return m_figure.isBare ? QSizeF(2.2, 1.4) * m_half : capsuleOf(m_drawing.layout, m_message);
-    }
-
     void drawBody(const ClientRequest &)
     {
-        const QSizeF size = capsuleSize();
+        const QSizeF size = capsuleOf(m_drawing.layout, m_message);
         const Ink look{m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.ink),
                        inkOnFaded(m_theme.paper), m_doomed ? 1.6 : 0, 0};
         capsule(size, look);
-        if (m_figure.isBare)
-            return;
         const FigureText words = FigureText::ofCommand(m_drawing, m_message);
-        write(m_centre, words.text, words.type, look.ink);
+        m_drawing.lettering.draw(m_centre, words.text, words.type, look.ink);
     }
 
     void drawBody(const ClientReply &reply)
@@ -516,17 +491,12 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
             && (server.paused || server.status.role == Role::PreCandidate
                 || drawing.view.reach(server.id) != Reach::Majority))
             covers.push_back({drawing.layout.centreOf(server.id), {1, 0}, half, half});
-    const auto withCovers = [&covers](Room room) {
-        for (const TurnedBox &box : covers)
-            room.take(box);
-        return room;
-    };
     sortFromBelow(places);
-    shrinkCoveredCommands(drawing, places, withCovers(Room(drawing.layout)));
-    Room figures(drawing.layout);
+    Room room(drawing.layout);
     for (const MessagePlace &place : places)
-        figures.take(place.figure);
-    const Room room = withCovers(figures);
+        room.take(place.figure);
+    for (const TurnedBox &box : covers)
+        room.take(box);
     const auto paintEach = [&](const auto &paint) {
         std::size_t below = 0;
         for (const MessagePlace &place : places) {
@@ -542,7 +512,6 @@ void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
                                &room,
                                ++below,
                                place.tag,
-                               !place.hasText,
                                place.isSmall};
             paint(MessagePainter(drawing, message, figure), place.waits ? 0 : place.travelled);
         }

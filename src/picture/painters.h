@@ -33,8 +33,8 @@ void drawLinks(const Drawing &drawing);
 void drawLinkSign(const Drawing &drawing, const LinkSign &sign);
 /// The direction of a link that the user points at or has chosen.
 void drawLinkMarks(const Drawing &drawing);
-/// Draws the messages in flight. A client's command has no text while that would be partly behind
-/// another message, a server, a client or one of the boxes that are drawn above.
+/// Draws the messages in flight. Tokens and commands keep their text. Other figures lack theirs while
+/// it would be partly behind another message, a server, a client or one of the boxes drawn above.
 void drawMessages(const Drawing &drawing, std::vector<MessagePlace> places,
                   const std::vector<QRectF> &above);
 

@@ -108,6 +108,27 @@ private Q_SLOTS:
         }
     }
 
+    static void anExistingSentenceGetsItsRoomBeforeADeletedOne()
+    {
+        StageRun run;
+        run.commit("Order 41: two pizzas for table nine");
+        const NodeId old = run.leader();
+        run.act(act::Isolate{old});
+        run.act(act::Propose{old, "Order 42: one large salad for the table at the window"});
+        run.run(1000);
+        run.act(act::Heal{});
+        Headline headline;
+        while (headline.losses.empty()) {
+            run.run(1);
+            const Timeline timeline = run.timeline();
+            headline = headlineOf(run.view(), {}, {}, &timeline);
+        }
+        const ClusterView view = run.view();
+        const LogColumns columns(tableOf(view), view, {}, {}, {{}, headline.losses});
+        QVERIFY(columns.find(Index{2})->width > 1.5 * columns.find(Index{3})->width);
+        QCOMPARE(columns.find(Index{3})->kind, LogColumn::Kind::Wide);
+    }
+
     static void noOutlineSaysCommittedOfALaterEntry()
     {
         const int runs = std::max(10, qEnvironmentVariableIntValue("FLOTILLA_RUNS"));

@@ -252,6 +252,35 @@ private Q_SLOTS:
         QCOMPARE(figuresTo(run, run.follower()), QStringList({QStringLiteral("first"), words}));
     }
 
+    static void aTokenShowsWhereItsSentenceDiffers_data()
+    {
+        QTest::addColumn<QStringList>("texts"); // The command before, the command, and its token.
+        const auto row = [](const char *name, const char *texts) {
+            QTest::newRow(name) << QString::fromUtf8(texts).split(u'|');
+        };
+        row("a number", "Order 41: two pizzas|Order 42: two pizzas|…42");
+        row("the first word", "Pay Ana|Call Ana|Call…");
+        row("the last word", "Ship it to Berlin|Ship it to Rome|…Rome");
+        row("a further word", "Lights on|Lights on now|…now");
+        row("the same", "Ring the bell|Ring the bell|Ring…");
+        row("punctuation", "Hello, Ana|Hello Bob|…Bob");
+        row("a long word", "Ship to Berlin|Ship to Amsterdam|Amst…");
+        row("within a word", "invoice-20271|invoice-20272|…20272");
+        row("Chinese", "给小明转账一百元|给小明转账两百元|两百元");
+    }
+    static void aTokenShowsWhereItsSentenceDiffers()
+    {
+        QFETCH(const QStringList, texts);
+        StageRun run;
+        run.commit(texts[0].toStdString());
+        run.act(act::Crash{run.leader()}); // The next leader's no-op lies between the two.
+        run.run(1000);
+        run.act(act::Restart{});
+        run.run(300);
+        run.act(act::Propose{run.leader(), texts[1].toStdString()});
+        QCOMPARE(figuresTo(run, run.follower()).last(), texts[2]);
+    }
+
     static void aRepeatBecomesATokenIfItsFirstCopyFails()
     {
         const auto figuresAfter = [](const std::function<Action(const Match &)> &action) {

@@ -134,22 +134,32 @@ private Q_SLOTS:
         }
     }
 
-    void theLabelOfACommitLeavesTheWayToTheClientFree_data()
+    void theLabelOfACommitLeavesTheCircleAndTheClientFree_data()
     {
         QTest::addColumn<std::size_t>("servers");
-        QTest::newRow("three, whose triangle stays free too") << std::size_t{3};
-        QTest::newRow("five") << std::size_t{5};
+        QTest::addColumn<bool>("isPresented");
+        for (const std::size_t servers : {3U, 5U, 7U}) {
+            QTest::addRow("%zu", servers) << servers << false;
+            QTest::addRow("%zu, presented", servers) << servers << true;
+        }
     }
-    void theLabelOfACommitLeavesTheWayToTheClientFree()
+    void theLabelOfACommitLeavesTheCircleAndTheClientFree()
     {
         QFETCH(const std::size_t, servers);
-        const Theme theme = Theme::light(pinnedFont());
+        QFETCH(const bool, isPresented);
+        Theme theme = Theme::light(pinnedFont());
+        theme.scale = isPresented ? 1.5 : 1;
         const ClusterView view = StageRun(servers).view();
         const ClusterLayout circle =
-            stageLayoutOf(view, {0, 0, 1000, 595}, theme, {.wishes = {}, .hasFooter = true}).circle;
+            stageLayoutOf(view, {0, 0, isPresented ? 1366. : 1000., 595}, theme,
+                          {.wishes = {}, .hasFooter = true, .isPresented = isPresented})
+                .circle;
+        QPolygonF inside;
+        for (const ServerPlace &server : circle.servers)
+            inside << server.centre;
         for (const NodeSet holders : majoritiesOf(servers)) {
             PaintOptions options;
-            options.real.ports.assign(view.servers.size(), 41001);
+            options.real.ports.assign(isPresented ? 0 : servers, 41001);
             options.argument.groups = {{holders, Term{1}, "3 of 5: committed"}};
             InkSheet sheet;
             QPainter painter(&sheet);
@@ -163,9 +173,7 @@ private Q_SLOTS:
                 return passes(circle.laneOf(id, Names::clientId(0)), label->box, 0);
             };
             QVERIFY(holders.where(isHiddenFrom).empty());
-            const QPolygonF triangle(
-                {circle.servers[0].centre, circle.servers[1].centre, circle.servers[2].centre});
-            QVERIFY(servers > 3 || !triangle.intersects(QPolygonF(label->box)));
+            QVERIFY(!inside.intersects(QPolygonF(label->box)));
         }
     }
 };

@@ -73,6 +73,7 @@ struct ColumnRequest {
     qreal least = 0;
     qreal fullWidth = 0;
     bool isCommand = false;
+    qreal existingWidth = 0; ///< Like `fullWidth`, but without the entries that are struck through.
 };
 
 class LogColumnAllocator {
@@ -208,6 +209,7 @@ private:
         // If snapshots have replaced the entry on all servers, leader_logs.db may still show it.
         if (seen == Term{})
             consider(m_view.history.committed);
+        const qreal existingText = text;
         for (const LostEntries &lost : m_focus.losses)
             consider(lost.logBeforeLoss);
         // In a tall cell the term is above the text, on one line with the check mark for
@@ -221,15 +223,17 @@ private:
         // An index in `m_namedIndexes` may hold an overwritten entry. Its cell then has half the
         // height, with the term beside the text. So add the term's width for these indexes.
         const bool isNamed = std::ranges::count(m_namedIndexes, at) > 0;
-        const qreal fullWidth =
-            std::max(least, std::min(text * 0.92 + 0.9, kWidestColumn) + (isNamed ? beside : term));
         const Priority priority = isNamed                     ? Priority::Named
                                   : conflicts || at == newest ? Priority::NewestOrConflicting
                                   : isCommand                 ? Priority::Command
                                                               : Priority::Noop;
         const qreal pixels = std::ceil(least * m_table.type);
-        return {at, priority, pixels, std::max(pixels, std::floor(fullWidth * m_table.type)),
-                isCommand};
+        const auto widthFor = [&](qreal letters) {
+            const qreal full =
+                std::min(letters * 0.92 + 0.9, kWidestColumn) + (isNamed ? beside : term);
+            return std::max(pixels, std::floor(full * m_table.type));
+        };
+        return {at, priority, pixels, widthFor(text), isCommand, widthFor(existingText)};
     }
 
     /// Adds the columns for a table whose cells mainly show terms, as in an exercise. Returns false
@@ -371,20 +375,23 @@ private:
             plan.spareWidth -= more;
     }
 
-    /// Shares the plan's spare width evenly among its wide columns, but grows none beyond its
-    /// `fullWidth`. The columns with Priority::Named are served first, and then all columns.
-    static void growShortenedColumns(Plan &plan)
+    /// Shares the plan's spare width evenly among its wide columns, but grows none beyond the width
+    /// `wanted`. The columns with Priority::Named are served first, and then all columns.
+    static void growShortenedColumns(Plan &plan, qreal ColumnRequest::*wanted)
     {
+        const auto lackOf = [wanted](const ColumnRequest *one) {
+            return std::max(0.0, one->*wanted - one->least);
+        };
         for (const Priority priority : {Priority::Named, Priority::Noop}) {
             std::vector<ColumnRequest *> shortened;
             for (auto &[at, request] : plan.wideColumns)
                 if (request.priority <= priority)
                     shortened.push_back(&request);
-            std::ranges::sort(shortened, {}, [](auto *one) { return one->fullWidth - one->least; });
+            std::ranges::sort(shortened, {}, lackOf);
             auto left = static_cast<qreal>(shortened.size());
             for (ColumnRequest *request : shortened) {
-                const qreal more = std::clamp(std::floor(plan.spareWidth / left--), 0.0,
-                                              std::max(0.0, request->fullWidth - request->least));
+                const qreal more =
+                    std::clamp(std::floor(plan.spareWidth / left--), 0.0, lackOf(request));
                 request->least += more;
                 plan.spareWidth -= more;
             }
@@ -434,8 +441,10 @@ private:
         // shortened texts first. For a small shortfall, a smaller font is enough.
         if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
                 return one.second.fullWidth > one.second.least + m_table.type;
-            }))
-            growShortenedColumns(plan);
+            })) {
+            growShortenedColumns(plan, &ColumnRequest::existingWidth);
+            growShortenedColumns(plan, &ColumnRequest::fullWidth);
+        }
         if (plan.wideColumns.size() == wanted)
             for (const ColumnRequest &request : requests)
                 widen(plan, request);

@@ -20,7 +20,7 @@ constexpr qreal kCostOfWall = 10;
 constexpr qreal kCostOfCrossingLine = 10;
 constexpr qreal kCostOfLinks = 8;      ///< Added once if the label covers any links.
 constexpr qreal kCostOfClientPath = 8; ///< Added if coversClientPath() is true.
-constexpr qreal kCostOfTriangle = 20;  ///< Added if isInTriangle() is true.
+constexpr qreal kCostOfCircle = 20;    ///< Added if isInCircle() is true.
 constexpr qreal kCostOfLine = 1;
 
 /// Returns points along `outline` that are at most `step` apart.
@@ -83,6 +83,11 @@ SetLabelPlacer::SetLabelPlacer(const ClusterLayout &layout, const Room &room,
       m_isOnlySet(sets.size() == 1), m_outline(set.shape.toFillPolygon()),
       m_tiePoints(pointsAlong(m_outline, std::max(3.0, layout.discRadius / 6)))
 {
+    for (const ServerPlace &server : layout.servers)
+        if (!server.isOutside && !set.isSide)
+            m_circle << server.centre;
+    if (!m_circle.isEmpty())
+        m_circle << QPointF(m_circle.front());
     NodeSet shared;
     for (const DrawnSet &other : sets)
         if (&other != &set) {
@@ -116,7 +121,8 @@ QRectF SetLabelPlacer::place(QSizeF size) const
     m_servers.forEach([&](NodeId id) {
         if (!m_isOnlySet || !best.isNull())
             return;
-        if (const QRectF box = placeBeside(m_layout, m_room, id, size, 9); !coversClientPath(box))
+        if (const QRectF box = placeBeside(m_layout, m_room, id, size, 9);
+            !coversClientPath(box) && !coversLink(box))
             best = box;
     });
     if (!best.isNull())
@@ -185,9 +191,8 @@ bool SetLabelPlacer::coversLink(const QRectF &box) const
     return false;
 }
 
-/// True if the labelled set is the only one drawn, and `box` lies between one of its servers and a
-/// client. Such a set is typically the majority that commits an entry, and a label there would hide
-/// the leader's reply to the client.
+/// True if `box` lies between a client and one of the set's servers, where a label would hide the
+/// leader's reply to the client. False for the sides of a partition.
 bool SetLabelPlacer::coversClientPath(const QRectF &box) const
 {
     const auto isOnPathTo = [&](NodeId server) {
@@ -196,25 +201,20 @@ bool SetLabelPlacer::coversClientPath(const QRectF &box) const
                           m_layout.message.across * 1.5);
         });
     };
-    return m_isOnlySet && !m_servers.where(isOnPathTo).empty();
+    return !m_circle.isEmpty() && !m_servers.where(isOnPathTo).empty();
 }
 
-/// True if the labelled set is the only one in a cluster of three, and `box` lies between the
-/// servers or on their links. Every message between servers passes there.
-bool SetLabelPlacer::isInTriangle(const QRectF &box) const
+/// True if `box` lies between the servers or on their links, where all their messages pass.
+bool SetLabelPlacer::isInCircle(const QRectF &box) const
 {
-    const std::vector<ServerPlace> &servers = m_layout.servers;
-    return m_isOnlySet && servers.size() == 3
-           && QPolygonF(
-                  {servers[0].centre, servers[1].centre, servers[2].centre, servers[0].centre})
-                  .intersects(QPolygonF(box));
+    return m_circle.size() > 3 && m_circle.intersects(QPolygonF(box));
 }
 
 qreal SetLabelPlacer::costOf(const QRectF &box) const
 {
     qreal cost = (crossesWall(box) ? kCostOfWall : 0) + (coversLink(box) ? kCostOfLinks : 0)
                  + (coversClientPath(box) ? kCostOfClientPath : 0)
-                 + (isInTriangle(box) ? kCostOfTriangle : 0);
+                 + (isInCircle(box) ? kCostOfCircle : 0);
     for (const QPointF point :
          {box.center(), box.topLeft(), box.topRight(), box.bottomLeft(), box.bottomRight()})
         cost += isInOtherShape(point) ? kCostOfOtherShape : 0;

@@ -49,24 +49,26 @@ public:
     /// True if a label in `box` would cover a wall, or if a wall would run between it and the set.
     [[nodiscard]] bool crossesWall(const QRectF &box) const;
     /// True if a label in `box` stays clear of walls, other sets' shapes and links. The label of a
-    /// lone set must also keep off the paths to the clients. If the label needs a line to its
+    /// majority must also keep off the clients' paths. If the label needs a line to its
     /// shape, that line must be short, and must not cross a server or another set's shape.
     [[nodiscard]] bool isClear(const QRectF &box) const;
+    /// Returns the sum of the penalties for a label in `box`; lower is better. A penalty of 1
+    /// weighs as much as one disc radius of distance from the set.
+    [[nodiscard]] qreal costOf(const QRectF &box) const;
 
 private:
     [[nodiscard]] bool isInOtherShape(QPointF point) const;
     [[nodiscard]] bool coversLink(const QRectF &box) const;
     [[nodiscard]] bool coversClientPath(const QRectF &box) const;
-    [[nodiscard]] bool isInTriangle(const QRectF &box) const;
-    /// Returns the sum of the penalties for a label in `box`; lower is better. A penalty of 1
-    /// weighs as much as one disc radius of distance from the set.
-    [[nodiscard]] qreal costOf(const QRectF &box) const;
+    [[nodiscard]] bool isInCircle(const QRectF &box) const;
 
     const ClusterLayout &m_layout;
     const Room &m_room;
     const std::vector<Wall> &m_walls;
     NodeSet m_servers;
     bool m_isOnlySet;
+    /// The polygon through the servers of the circle; empty for the side of a partition.
+    QPolygonF m_circle;
     QPolygonF m_outline; ///< Empty for a set that is shown by badges.
     std::vector<QPolygonF> m_otherOutlines;
     /// The points of the outline at which the line from the label may end. Points in or near
