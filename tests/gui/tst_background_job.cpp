@@ -44,7 +44,7 @@ private Q_SLOTS:
         BackgroundJob job;
         job.start([](const BackgroundJob::CancelFlag &) { return 1; },
                   [&isTaken](int) { isTaken = true; });
-        QThreadPool::globalInstance()->waitForDone();
+        backgroundPool().waitForDone();
         job.cancel();
         QCoreApplication::sendPostedEvents();
         QVERIFY(!isTaken);

@@ -1,4 +1,5 @@
 #include "formats/scenario/parser.h"
+#include "gui/base/background.h"
 #include "gui/base/words.h"
 #include "gui/main_window.h"
 #include "gui/panels/luck_view.h"
@@ -15,7 +16,6 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QThreadPool>
 
 using namespace flotilla;
 
@@ -211,7 +211,7 @@ private Q_SLOTS:
         for (int x = 0; x < luck()->width(); ++x)
             QTest::mouseClick(luck(), Qt::LeftButton, {}, {x, luck()->height() - 40});
         QVERIFY(branches.isEmpty());
-        QTRY_COMPARE(QThreadPool::globalInstance()->activeThreadCount(), 0);
+        QTRY_COMPARE(backgroundPool().activeThreadCount(), 0);
         QVERIFY(luck()->histograms().words().contains(u"(0 runs so far)"));
     }
 

@@ -13,8 +13,8 @@
 
 namespace flotilla {
 
-/// Runs one piece of work at a time on the global thread pool, and hands its result to the thread
-/// that owns the job. The result of cancelled work is discarded. The destructor cancels the work,
+/// Runs one piece of work at a time on backgroundPool(), and hands its result to the thread that
+/// owns the job. The result of cancelled work is discarded. The destructor cancels the work,
 /// but does not wait for it.
 class BackgroundJob {
 public:
