@@ -4,6 +4,7 @@
 #include <QGlyphRun>
 #include <QHash>
 #include <QImage>
+#include <QLibraryInfo>
 #include <QPageSize>
 #include <QPaintEngine>
 #include <QPainter>
@@ -11,9 +12,12 @@
 #include <QPdfWriter>
 #include <QRawFont>
 #include <QStaticText>
+#include <QTextBlock>
+#include <QTextDocument>
 #include <QTextLayout>
 #include <QThreadStorage>
 #include <QUuid>
+#include <QVersionNumber>
 
 #include <algorithm>
 #include <utility>
@@ -22,25 +26,64 @@ namespace flotilla {
 
 namespace {
 
-/// Overwrites the dates of `pdf`, and the random id that Qt 6.8 writes, with `id`. Qt's own setter
-/// is not used, since the Qt that runs may be newer than the one that this was built with.
-void makeRepeatable(QByteArray &pdf, const QUuid &uuid)
+/// Replaces `size` bytes of `pdf` at `at` by `value`, and corrects the offsets of what follows.
+void replaceInPdf(QByteArray &pdf, qsizetype at, qsizetype size, const QByteArray &value)
+{
+    constexpr qsizetype kOffsetDigits = 10;
+    constexpr qsizetype kEntrySize = 20;
+    const qsizetype growth = value.size() - size;
+    pdf.replace(at, size, value);
+    if (growth == 0)
+        return;
+    const qsizetype table = pdf.lastIndexOf("\nxref\n") + 1;
+    const qsizetype trailer = pdf.indexOf("trailer", table);
+    for (qsizetype entry = pdf.indexOf('\n', pdf.indexOf('\n', table) + 1) + 1;
+         entry + kEntrySize <= trailer; entry += kEntrySize)
+        if (const qsizetype offset = pdf.mid(entry, kOffsetDigits).toLongLong(); offset > at)
+            pdf.replace(entry, kOffsetDigits,
+                        QByteArray::number(offset + growth).rightJustified(kOffsetDigits, '0'));
+    const qsizetype number = pdf.indexOf('\n', pdf.indexOf("startxref", trailer)) + 1;
+    pdf.replace(number, QByteArray::number(table - growth).size(), QByteArray::number(table));
+}
+
+/// Replaces the bytes between the first `name` in `pdf` and the next `end` by `value`.
+void setPdfValue(QByteArray &pdf, QByteArrayView name, char end, const QByteArray &value)
+{
+    if (const qsizetype found = pdf.indexOf(name); found >= 0) {
+        const qsizetype at = found + name.size();
+        replaceInPdf(pdf, at, pdf.indexOf(end, at) - at, value);
+    }
+}
+
+/// Overwrites the dates of `pdf`, which include the time zone.
+void fixDates(QByteArray &pdf)
+{
+    for (const char *name : {"/CreationDate (D:", "/ModDate (D:"})
+        setPdfValue(pdf, name, ')', "20000101000000Z");
+    const qsizetype metadata = pdf.indexOf("/Type /Metadata");
+    if (metadata < 0)
+        return;
+    const auto endOfStream = [&] { return pdf.indexOf("endstream", metadata); };
+    const qsizetype oldEnd = endOfStream();
+    for (const char *name : {"xmp:CreateDate=\"", "xmp:ModifyDate=\"", "xmp:MetadataDate=\""})
+        setPdfValue(pdf, name, '"', "2000-01-01T00:00:00Z");
+    const QByteArrayView name = "/Length ";
+    const qsizetype at = pdf.indexOf(name, metadata) + name.size();
+    const QByteArray length = pdf.mid(at, pdf.indexOf('\n', at) - at);
+    replaceInPdf(pdf, at, length.size(),
+                 QByteArray::number(length.toLongLong() + endOfStream() - oldEnd));
+}
+
+/// Overwrites the random id that Qt writes from version 6.8 on. Qt's own setter is not used, since
+/// the Qt that runs may be newer than the one that this was built with.
+void setDocumentId(QByteArray &pdf, const QUuid &uuid)
 {
     const QByteArray id = uuid.toByteArray(QUuid::WithoutBraces);
-    const QByteArray day = "20000101000000";
-    const QByteArray date = "2000-01-01T00:00:00";
-    const std::pair<QByteArray, QByteArray> values[] = {
-        {"/CreationDate (D:", day},
-        {"/ModDate (D:", day},
-        {"xmp:CreateDate=\"", date},
-        {"xmp:ModifyDate=\"", date},
-        {"xmp:MetadataDate=\"", date},
-        {"xmpMM:DocumentID=\"uuid:", id},
-        {"/ID [ <", id.toHex() + "> <" + id.toHex()},
-    };
-    for (const auto &[name, value] : values)
-        if (const qsizetype at = pdf.indexOf(name); at >= 0)
-            pdf.replace(at + name.size(), value.size(), value);
+    setPdfValue(pdf, "xmpMM:DocumentID=\"uuid:", '"', id);
+    if (const qsizetype at = pdf.indexOf("/ID [ <"); at >= 0) {
+        const QByteArray both = "/ID [ <" + id.toHex() + "> <" + id.toHex();
+        pdf.replace(at, both.size(), both);
+    }
 }
 
 /// The glyphs that need a repair in the PDF that one thread is writing.
@@ -117,9 +160,24 @@ void noteRadicals(const QRawFont &font, const QString &text)
                 repairsOfThread().characters[radicals[at].unicode()] = letter.unicode();
 }
 
+bool isPlainAscii(const QString &text)
+{
+    return std::ranges::all_of(text, [](QChar letter) { return letter.unicode() < 0x80; });
+}
+
+} // namespace
+
+void noteTextOfPdf(const QTextDocument &document)
+{
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
+        if (const QString letters = block.text(); !isPlainAscii(letters))
+            for (const QGlyphRun &run : block.layout()->glyphRuns())
+                noteRadicals(run.rawFont(), letters);
+}
+
 /// Applies GlyphRepairs::characters to the lists that name the glyphs of each font in `pdf`. The
 /// file keeps its length, and so its offsets.
-void renameGlyphs(QByteArray &pdf)
+void makeSearchable(QByteArray &pdf)
 {
     const auto entryOf = [](char16_t code) -> QByteArray {
         return '<' + QByteArray::number(code, 16).toUpper().rightJustified(4, '0') + '>';
@@ -137,8 +195,6 @@ void renameGlyphs(QByteArray &pdf)
         }
     }
 }
-
-} // namespace
 
 std::optional<QByteArray> pdfOfPages(const QString &title, QSize size, int pageCount,
                                      const PdfPageDrawing &drawPage)
@@ -164,9 +220,10 @@ std::optional<QByteArray> pdfOfPages(const QString &title, QSize size, int pageC
             return std::nullopt;
     }
     painter.end();
-    renameGlyphs(bytes);
-    makeRepeatable(bytes, QUuid());
-    makeRepeatable(bytes, QUuid::createUuidV5(QUuid(), bytes));
+    makeSearchable(bytes);
+    fixDates(bytes);
+    setDocumentId(bytes, QUuid());
+    setDocumentId(bytes, QUuid::createUuidV5(QUuid(), bytes));
     return bytes;
 }
 
@@ -176,15 +233,17 @@ void drawTextLine(QPainter &painter, QPointF topLeft, const QStaticText &text)
     if (painter.paintEngine() == nullptr || painter.paintEngine()->type() != QPaintEngine::Pdf)
         return;
     const QString letters = text.text();
-    if (std::ranges::all_of(letters, [](QChar letter) { return letter.unicode() < 0x80; }))
+    if (isPlainAscii(letters))
         return;
+    static const bool doesQtDrawEmoji = QLibraryInfo::version() >= QVersionNumber(6, 12);
     QTextLayout layout(letters, painter.font());
     layout.setTextOption(text.textOption());
     layout.beginLayout();
     layout.createLine().setNumColumns(static_cast<int>(letters.size()));
     layout.endLayout();
     for (const QGlyphRun &run : layout.glyphRuns()) {
-        drawGlyphsWithoutOutline(painter, topLeft, run);
+        if (!doesQtDrawEmoji)
+            drawGlyphsWithoutOutline(painter, topLeft, run);
         noteRadicals(run.rawFont(), letters);
     }
 }

@@ -10,6 +10,7 @@
 
 class QPainter;
 class QStaticText;
+class QTextDocument;
 
 namespace flotilla {
 
@@ -22,8 +23,14 @@ using PdfPageDrawing = std::function<bool(QPainter &painter, int number)>;
                                                    const PdfPageDrawing &drawPage);
 
 /// Draws one line of text, as QPainter::drawStaticText() does. In a PDF, it also keeps Chinese text
-/// searchable, and puts an image on each emoji. Qt writes only the outlines of glyphs, and those of
-/// a colour font have none.
+/// searchable, and puts an image on each emoji. Before version 6.12, Qt writes only the outlines of
+/// glyphs, and those of a colour font have none.
 void drawTextLine(QPainter &painter, QPointF topLeft, const QStaticText &text);
+
+/// Notes the characters of `document`, which this thread has drawn into a PDF, for makeSearchable().
+void noteTextOfPdf(const QTextDocument &document);
+/// Corrects the characters that the finished `pdf` gives for its glyphs, so that a search finds the
+/// text. pdfOfPages() does that by itself.
+void makeSearchable(QByteArray &pdf);
 
 } // namespace flotilla

@@ -1,5 +1,6 @@
 #include "app/cli/cli_sheet_pdf.h"
 
+#include "picture/pdf_pages.h"
 #include "practice/answer.h"
 #include "practice/puzzle.h"
 #include "practice/question_table.h"
@@ -100,6 +101,7 @@ private:
         m_painter.translate(0, m_nextBlockY);
         block.documentLayout()->draw(&m_painter, context);
         m_painter.restore();
+        noteTextOfPdf(block);
         m_nextBlockY += block.size().height() + kGap;
         const QFontMetrics metrics(block.defaultFont());
         for (const char32_t character : block.toPlainText().toUcs4())
@@ -301,6 +303,8 @@ SheetPdfs sheetPdfsOf(const practice::Assignment &assignment, const QStringList 
         }
         pdfs.unprintableCharacter = sheet.unprintableCharacter();
     }
+    makeSearchable(pdfs.questions);
+    makeSearchable(pdfs.key);
     return pdfs;
 }
 
