@@ -94,6 +94,12 @@ private Q_SLOTS:
         QVERIFY(found(QStringLiteral("do the servers share a log")).contains(u", Answer, "));
     }
 
+    void findsWhereServersGetTheirNames()
+    {
+        for (const char *typed : {"rename a server", "rename a node", "name the servers"})
+            QVERIFY2(found(QLatin1StringView(typed)).startsWith(u"New cluster"), typed);
+    }
+
     void findsOptionsRulesAndLessons()
     {
         QVERIFY(found(QStringLiteral("one vote per")).contains(u"Break a rule"));

@@ -33,7 +33,7 @@ constexpr std::array<MenuSpec, kMenuTopicCount> kMenuSpecs{{
 
 constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(NewCluster), Menu::File, 1, "Ctrl+N", false, SAYS("&New cluster…"),
-     SAYS("Start a new run: choose the number of servers, the seed and the timing")},
+     SAYS("Start a new run: choose the servers and their names, the seed and the timing")},
     {COMMAND(NewEtcd), Menu::File, 1, "", false, SAYS("New etc&d cluster…"),
      SAYS("Start real etcd members on this computer, with Flotilla between them")},
     {COMMAND(WatchEtcd), Menu::File, 1, "", false, SAYS("&Watch an etcd cluster…"),

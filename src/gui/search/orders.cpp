@@ -40,6 +40,8 @@ QString orderWordingsOf(const QAction &command)
         return Orders::tr("make server the leader; transfer leadership to server; elect server");
     if (spec->command == CommandId::SlowDisk)
         return Orders::tr("slow server; slow down server; make server slow");
+    if (spec->command == CommandId::NewCluster) // Servers get their names when they are created.
+        return Orders::tr("rename server; name server; change server name; change name of server");
     if (spec->command == CommandId::RemoveServer)
         return Orders::tr("remove server");
     // For other commands on the selection, build the phrase from the command's current name. That
