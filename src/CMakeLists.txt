@@ -112,7 +112,7 @@ if(LIBZIP_INCLUDE_DIR AND LIBZIP_LIBRARY)
 elseif(NOT EMSCRIPTEN)
     message(STATUS "libzip is missing: flotilla-cli grade will read no zips")
 endif()
-flotilla_library(flotilla_picture FOLDERS picture LINK flotilla_engine Qt6::Gui Qt6::Svg)
+flotilla_library(flotilla_picture FOLDERS picture talk LINK flotilla_run Qt6::Gui Qt6::Svg)
 flotilla_library(flotilla_gui FOLDERS gui LINK flotilla_run flotilla_picture Qt6::Widgets)
 # A change in the window rebuilds one unit. More units would slow the first build, since each reads Qt's headers again.
 flotilla_unit(flotilla_gui window ".")

@@ -55,6 +55,7 @@ for option in at from to size scale pace fps seed
     complete -c flotilla-cli -n $render -l $option -x
 end
 complete -c flotilla-cli -n $render -l out -r
+complete -c flotilla-cli -n $render -l bookmarks-only
 complete -c flotilla-cli -n $render -l theme -x -a 'light dark contrast contrast-dark print'
 complete -c flotilla-cli -n $render -l view -x -a 'servers stage messages'
 

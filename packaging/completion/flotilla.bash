@@ -29,7 +29,7 @@ _flotilla_cli() {
             drive) words=$cluster ;;
             client) words="--port --key --help" ;;
             serve) words="--nodes --port --key --speed --data --resume --seed --trace --story --json --words --help" ;;
-            render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --help" ;;
+            render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --bookmarks-only --help" ;;
             check) words="--together --json --help" ;;
             explore) words="--seeds --profile --rule --servers --features --disk --flush --hours --shortest --terms --entries --late --memory --json --out --quiet --help" ;;
             recorder) words="go cpp python --help" ;;

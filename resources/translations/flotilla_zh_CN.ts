@@ -812,6 +812,21 @@
     </message>
 </context>
 <context>
+    <name>BranchTitle</name>
+    <message>
+        <source>original run</source>
+        <translation>原来的运行</translation>
+    </message>
+    <message>
+        <source>branch from %1 s</source>
+        <translation>从 %1 s 开始的分支</translation>
+    </message>
+    <message>
+        <source>without “%1”</source>
+        <translation>没有“%1”</translation>
+    </message>
+</context>
+<context>
     <name>BranchWords</name>
     <message>
         <source>%1 and %2</source>
@@ -980,6 +995,10 @@
     <message>
         <source>this browser</source>
         <translation>此浏览器</translation>
+    </message>
+    <message>
+        <source>It has %1 branches, with their names and bookmarks.</source>
+        <translation>它包含 %1 个分支，以及它们的名称和书签。</translation>
     </message>
 </context>
 <context>
@@ -2012,6 +2031,13 @@
     <message>
         <source>The trace ends here. Use the timeline to go back.</source>
         <translation>跟踪文件到此结束。可以在时间线上回看。</translation>
+    </message>
+</context>
+<context>
+    <name>FileBranchPlayer</name>
+    <message>
+        <source>a run can have at most %1 branches</source>
+        <translation>一次运行最多可以有 %1 个分支</translation>
     </message>
 </context>
 <context>
@@ -8251,6 +8277,14 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <source>%1 from %2 to %3</source>
         <translation>%2 发给 %3 的%1</translation>
     </message>
+    <message>
+        <source>Its messages are lost.</source>
+        <translation>它的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>The messages of %1 are lost.</source>
+        <translation>%1 的消息丢失了。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>
@@ -8440,6 +8474,26 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <source>First bookmark</source>
         <translation>第一个书签</translation>
     </message>
+    <message>
+        <source>Branch %1: %2</source>
+        <translation>分支 %1：%2</translation>
+    </message>
+    <message>
+        <source>A marked line is left out (%1).</source>
+        <translation>略去了一个带标记的行（%1）。</translation>
+    </message>
+    <message>
+        <source>Branch %1 is left out (%2).</source>
+        <translation>略去了分支 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Further branches that are left out: %1.</source>
+        <translation>其他被略去的分支：%1。</translation>
+    </message>
+    <message>
+        <source>The run is open at %1, in “%2”. It has %3 branches.</source>
+        <translation>运行已在 %1 处打开，位于“%2”。它有 %3 个分支。</translation>
+    </message>
 </context>
 <context>
     <name>Orders</name>
@@ -8468,6 +8522,10 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <source>send show export save run story talk slides presentation link file students class</source>
         <extracomment>These words may accompany one that asks for sharing. Keep the English words too.</extracomment>
         <translation>发给同事 发送给同事 分享给同事 发给朋友 分享给朋友 分享给学生 分享运行 分享链接 导出 幻灯片 send show export save run story talk slides presentation link file students class</translation>
+    </message>
+    <message>
+        <source>rename server; name server; change server name; change name of server</source>
+        <translation>重命名服务器; 给服务器改名; rename server; name server; change server name; change name of server</translation>
     </message>
 </context>
 <context>
@@ -9271,6 +9329,14 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>9 of 10 have %1 or more</source>
         <translation>九成至少为 %1</translation>
+    </message>
+    <message>
+        <source>index of the entry</source>
+        <translation>条目的索引</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>接下来：%1</translation>
     </message>
 </context>
 <context>
@@ -11690,6 +11756,13 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>leader_logs.db never changes</source>
         <translation>leader_logs.db 永不改变</translation>
+    </message>
+</context>
+<context>
+    <name>SavedBranches</name>
+    <message>
+        <source>The other branches are left out, because a file with “%1” plays line by line. To get them, remove such lines.</source>
+        <translation>其他分支被略去，因为含有“%1”的文件会逐行播放。要得到这些分支，请删除这样的行。</translation>
     </message>
 </context>
 <context>
@@ -15120,10 +15193,6 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <translation>面板(&amp;P)</translation>
     </message>
     <message>
-        <source>Start a new run: choose the number of servers, the seed and the timing</source>
-        <translation>开始新的运行：选择服务器数量、种子和时间参数</translation>
-    </message>
-    <message>
         <source>Back to &amp;your run</source>
         <translation>回到你的运行(&amp;Y)</translation>
     </message>
@@ -15979,6 +16048,10 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <source>Crash the leader, and let all election timers expire at the same time</source>
         <translation>让领导者崩溃，并让所有选举计时器同时到期</translation>
     </message>
+    <message>
+        <source>Start a new run: choose the servers and their names, the seed and the timing</source>
+        <translation>开始新的运行：选择服务器及其名称、种子和时间参数</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -16315,6 +16388,10 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Caption of the bookmark at %1 (leave it empty to delete the bookmark)</source>
         <translation>%1 处书签的标题（留空则删除书签）</translation>
+    </message>
+    <message>
+        <source>The bookmark keeps the majorities of entry %1.</source>
+        <translation>此书签会保留条目 %1 的多数派。</translation>
     </message>
 </context>
 <context>
@@ -17792,6 +17869,22 @@ Double-click: continue this branch</source>
     <message>
         <source>Your last changes are not stored: %1. If you close the window now, they are lost. To keep them, cancel and free some space.</source>
         <translation>你最近的更改没有存储：%1。如果现在关闭窗口，这些更改将丢失。要保留它们，请取消并腾出空间。</translation>
+    </message>
+    <message>
+        <source>An export is under way</source>
+        <translation>正在导出</translation>
+    </message>
+    <message>
+        <source>%1 is still being written. If you close the window now, the export is cancelled.</source>
+        <translation>%1 仍在写入。如果现在关闭窗口，导出将被取消。</translation>
+    </message>
+    <message>
+        <source>Close anyway</source>
+        <translation>仍然关闭</translation>
+    </message>
+    <message>
+        <source>Keep writing</source>
+        <translation>继续写入</translation>
     </message>
 </context>
 <context>
@@ -19464,14 +19557,6 @@ Double-click: continue this branch</source>
         <translation>%1，%2：任期 %3，日志到 %4</translation>
     </message>
     <message>
-        <source>without “%1”</source>
-        <translation>没有“%1”</translation>
-    </message>
-    <message>
-        <source>branch from %1</source>
-        <translation>从 %1 开始的分支</translation>
-    </message>
-    <message>
         <source>Client sessions (§8): last applied command</source>
         <translation>客户端会话（§8）：最后应用的命令</translation>
     </message>
@@ -19574,10 +19659,6 @@ Double-click: continue this branch</source>
     <message>
         <source>full speed</source>
         <translation>全速</translation>
-    </message>
-    <message>
-        <source>original run</source>
-        <translation>原来的运行</translation>
     </message>
     <message>
         <source>pre-candidate in term %1</source>
@@ -21455,16 +21536,40 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>导出幻灯片</translation>
     </message>
     <message>
-        <source>PDF, one page per step (*.pdf)</source>
-        <translation>PDF，每个步骤一页 (*.pdf)</translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>以及另外 %1 个</translation>
     </message>
     <message>
         <source>It lacks the branches that have no name and no bookmark: %1.</source>
         <translation>其中不含既没有名称也没有书签的分支：%1。</translation>
+    </message>
+    <message>
+        <source>Which pages should the slides have?</source>
+        <translation>幻灯片应包含哪些页？</translation>
+    </message>
+    <message>
+        <source>over %1 pages</source>
+        <translation>超过 %1 页</translation>
+    </message>
+    <message>
+        <source>1 page</source>
+        <translation>1 页</translation>
+    </message>
+    <message>
+        <source>%1 pages</source>
+        <translation>%1 页</translation>
+    </message>
+    <message>
+        <source>&amp;Bookmarks only (%1)</source>
+        <translation>仅书签(&amp;B)（%1）</translation>
+    </message>
+    <message>
+        <source>&amp;Every step (%1)</source>
+        <translation>每个步骤(&amp;E)（%1）</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -21743,6 +21848,13 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Tap a crashed server to restart it</source>
         <translation>轻点已崩溃的服务器使其重启</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::TalkRemote</name>
+    <message>
+        <source>The talk has ended. Play goes on from here, and {ToBeginning} goes to the beginning.</source>
+        <translation>演讲已结束。“播放”会从这里继续，{ToBeginning} 回到开头。</translation>
     </message>
 </context>
 <context>

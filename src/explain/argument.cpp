@@ -367,10 +367,13 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
     if (owner != nullptr && !owner->log.has(at))
         return argument;
     if (owner == nullptr || isCommitted(view, *owner, at)) {
-        if (const auto copies = commitMajorityOf(timeline, moment, at))
+        if (const auto copies = commitMajorityOf(timeline, moment, at)) {
             argument.groups = {withTermInLabel(commitTallyGroup(*copies, at))};
+            argument.entry = at;
+        }
         return argument;
     }
+    argument.entry = at;
     NodeSet holders;
     for (const ServerView &other : view.servers)
         if (other.log.has(at) && other.log.hashAt(at) == owner->log.hashAt(at))
@@ -416,7 +419,22 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     });
     addCellsOfHolders(argument, view, argument.stressed, copies->countedEntry);
     argument.sentence = safetyWords(view, timeline.names(), *copies, argument.stressed, at);
+    argument.entry = at;
     return argument;
+}
+
+Argument argumentOfLookAt(const Timeline &timeline, std::uint64_t moment, Index at)
+{
+    if (Argument safety = argumentOfSafety(timeline, moment, at); !safety.isEmpty())
+        return safety;
+    if (Argument committed = argumentOfEntry(timeline, moment, {}, at); !committed.isEmpty())
+        return committed;
+    const ClusterView view = timeline.at(moment);
+    const ServerView *owner = view.leader();
+    if (owner == nullptr)
+        owner = &*std::ranges::max_element(view.servers, {},
+                                           [](const ServerView &one) { return endOf(one.log); });
+    return argumentOfEntry(timeline, moment, owner->id, at);
 }
 
 Argument argumentOfViolation(const Timeline &timeline, const Violation &violation)

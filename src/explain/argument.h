@@ -55,6 +55,7 @@ struct Argument {
     bool isShownByDefault = false;
     /// A sentence that says what follows from two groups; may be empty.
     std::string sentence = {};
+    Index entry = {}; ///< The entry whose majorities or copies the groups are; otherwise 0.
 
     [[nodiscard]] bool isEmpty() const { return *this == Argument{}; }
     bool operator==(const Argument &) const = default;
@@ -86,6 +87,10 @@ struct Argument {
 /// - all Raft rules are on, and were at the commit, and no server saves only to its cache;
 /// - the timeline has no violation up to `moment`.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
+/// Returns the annotations for `look entry.N`: argumentOfSafety() if that applies, and otherwise
+/// argumentOfEntry(). Of an entry that is not committed, they show the leader's. Without a leader,
+/// they show that of the most up-to-date log.
+[[nodiscard]] Argument argumentOfLookAt(const Timeline &timeline, std::uint64_t moment, Index at);
 /// Returns annotations that highlight the votes, majorities, entries or endpoints involved in
 /// `violation`. The result is empty if `timeline` is empty or begins after the violation.
 [[nodiscard]] Argument argumentOfViolation(const Timeline &timeline, const Violation &violation);

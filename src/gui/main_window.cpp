@@ -20,6 +20,7 @@
 #include "gui/window/run_notices.h"
 #include "gui/window/side_panel.h"
 #include "gui/window/stage_controller.h"
+#include "gui/window/talk_remote.h"
 #include "gui/window/window_place.h"
 #include "ui_main_window.h"
 
@@ -38,7 +39,8 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
       m_selection(new Selection(this)), m_acts(new Acts(m_session, m_commands, m_selection, this)),
       m_opener(new RunOpener(m_session, std::move(book), std::move(begin), this)),
       m_cursor(new TimeCursor(this)), m_bookmarks(new Bookmarks(m_session, this)),
-      m_messages(new MessageBar(this)), m_bin(new BranchBin(m_session, m_messages))
+      m_messages(new MessageBar(this)), m_bin(new BranchBin(m_session, m_messages)),
+      m_talk(new TalkRemote(m_session, m_cursor, m_bookmarks, m_messages))
 {
     m_ui->setupUi(this);
     m_messages->setObjectName(QStringLiteral("messageBar"));
@@ -74,8 +76,9 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     auto *branchBar = new MessageBar(this);
     branchBar->setObjectName(QStringLiteral("branchBar"));
     m_ui->centre->addNotice(branchBar);
-    connect(m_ui->centre, &WindowFrame::sideMoved,
-            new BranchGuide(m_session, m_commands, m_bookmarks, branchBar), &BranchGuide::setCramped);
+    auto *guide = new BranchGuide(m_session, m_commands, m_bookmarks, branchBar);
+    connect(m_ui->centre, &WindowFrame::sideMoved, guide, &BranchGuide::setCramped);
+    connect(m_talk, &TalkRemote::aboutToSwitch, guide, &BranchGuide::ignoreSwitchTo);
     m_ui->centre->addNotice(m_opener->unstoredWork().makeNotice(this));
     connectProblemLog();
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
@@ -200,6 +203,7 @@ void MainWindow::showAtCursor(const Snapshot &live)
         seen.news = seen.stillNews();
     seen.branches = m_bin->without(seen.branches);
     seen.bookmarks = m_bookmarks->shown();
+    seen.page = m_talk->shownPage();
     seen.warnsOfBranch =
         seen.past && seen.can.repeats && !seen.isLesson() && !on(CommandId::Present).isChecked();
     m_cursor->setBookmarks(seen.bookmarks);

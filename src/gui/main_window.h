@@ -24,6 +24,7 @@ class ReloadTracker;
 class RunFinder;
 class SidePanel;
 class StageController;
+class TalkRemote;
 class TimeCursor;
 class WindowPlace;
 namespace Ui {
@@ -117,6 +118,7 @@ private:
     Bookmarks *m_bookmarks;
     MessageBar *m_messages;
     BranchBin *m_bin;
+    TalkRemote *m_talk;
     SidePanel *m_side = nullptr;
     StageController *m_stage = nullptr;
     DiagramControl *m_diagram = nullptr;

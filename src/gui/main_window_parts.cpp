@@ -43,8 +43,10 @@
 #include "gui/window/side_panel.h"
 #include "gui/window/stage_controller.h"
 #include "gui/window/status_line.h"
+#include "gui/window/talk_remote.h"
 #include "gui/window/window_place.h"
 #include "practice/assignment.h"
+#include "session/branch_course.h"
 #include "ui_main_window.h"
 
 #include <QDir>
@@ -189,7 +191,8 @@ void MainWindow::makeBookmarks()
                     m_bookmarks->begin(m_opener->bookmarks());
             });
     m_commands->when(CommandId::Bookmark, this, [this] {
-        m_bookmarks->ask({m_cursor->moment(), m_cursor->instant()});
+        m_bookmarks->ask({m_cursor->moment(), m_cursor->instant()},
+                         m_ui->canvas->headline().argument);
     });
     connect(m_ui->tapeBar, &TapeBar::bookmarkRequested, m_bookmarks, &Bookmarks::askAt);
     connect(m_opener, &RunOpener::firstBookmarkRequested, m_bookmarks, &Bookmarks::showFirst);
@@ -203,7 +206,10 @@ void MainWindow::makeFiles()
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
     connect(m_files, &FileCommands::recordingRequested, this, [this] {
-        Q_EMIT m_session->backendRequested(request::MakeRunRecord{m_bookmarks->all()});
+        const Snapshot live = m_session->undeleted();
+        const bool hasBranches = live.actions && live.branches && live.branches->all.size() > 1;
+        Q_EMIT m_session->backendRequested(request::MakeRunRecord{
+            hasBranches ? bookmarksOfOrdinaryLines(live, m_bookmarks->all()) : m_bookmarks->all()});
     });
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
@@ -213,17 +219,21 @@ void MainWindow::makeFiles()
     const auto emptyDeck = [this] {
         return Deck{.title = m_opener->hasOwnTitle() ? m_opener->title() : QString(),
                     .theme = m_ui->canvas->theme(),
-                    .wishes = m_ui->canvas->options().wishes};
+                    .wishes = m_ui->canvas->options().wishes,
+                    .runFile = m_files->runFile()};
     };
     new SlideExport(
         {m_session, m_commands, m_files, m_bookmarks, &m_ui->tapeBar->tape(), m_messages},
         emptyDeck, this);
     auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
-    connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
+    connect(links, &LinkCommands::recordingRequested, this, [this] {
+        Q_EMIT m_session->backendRequested(request::MakeRunRecord{m_bookmarks->all()});
+    });
     connect(links, &LinkCommands::noticeRequested, m_files, &FileCommands::told);
     connect(m_session, &SessionLink::recorded, this, [this, links](const RunRecord &run) {
         if (!links->copyLinkIfRequested(run))
-            m_files->saveRecording(run);
+            m_files->saveRecording(run,
+                                   savedBranchLinesOf(m_session->undeleted(), m_bookmarks->all()));
     });
     connect(m_session, &SessionLink::textsChanged, m_opener, [this](const Snapshot &shown) {
         if (shown.view)
@@ -278,7 +288,7 @@ void MainWindow::makeLook()
     new LayoutRepairs(this);
     new MenuOpener(this);
     new LookCommands(m_commands, &m_appearance, this);
-    m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
+    m_presentation = new Presentation(m_commands, &m_appearance, m_side, m_talk, this);
     connect(m_presentation, &Presentation::activeChanged, this, [this](bool isOn) {
         m_place->save();
         m_place->setHeld(isOn);

@@ -49,4 +49,10 @@ struct RunPlace {
     return place;
 }
 
+/// Returns the last place that two runs with the same set-up have in common. Each run is given by
+/// its actions, the names in them, and its end.
+[[nodiscard]] RunPlace lastCommonPlace(const Recording &one, const Names &names,
+                                       const RunPlace &end, const Recording &other,
+                                       const Names &otherNames, const RunPlace &otherEnd);
+
 } // namespace flotilla

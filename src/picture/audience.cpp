@@ -3,6 +3,7 @@
 #include "explain/comparisons.h"
 #include "formats/files/held_files.h"
 #include "model/time_text.h"
+#include "picture/paragraph.h"
 #include "picture/stage/disk_marks.h"
 #include "picture/text.h"
 
@@ -50,6 +51,34 @@ Headline headlineAt(const Timeline &timeline, std::uint64_t moment, const Cluste
         return one.seq > seq;
     });
     return withNews(headlineOf(view, timeline.options(moment), violations, &timeline), news);
+}
+
+Headline withLookAt(Headline headline, const Timeline &timeline, std::uint64_t moment, Index entry)
+{
+    if (entry == Index{} || headline.isBroken)
+        return headline;
+    if (Argument look = argumentOfLookAt(timeline, moment, entry); !look.isEmpty())
+        headline.argument = std::move(look);
+    return headline;
+}
+
+std::vector<Index> entriesLookedAt(const Headline &headline)
+{
+    const Argument &look = headline.argument;
+    if (look.entry == Index{})
+        return {};
+    std::vector<Index> entries{look.entry};
+    if (!look.cells.empty() && look.cells.front().index != look.entry)
+        entries.push_back(look.cells.front().index);
+    return entries;
+}
+
+Headline withOtherEnding(Headline headline, const QString &name)
+{
+    headline.detail = std::move(headline.title);
+    headline.title = Text::tr("Another ending: %1").arg(drawnPartOf(name)).toStdString();
+    headline.isBroken = false;
+    return headline;
 }
 
 QString exportedTime(Instant at)

@@ -22,6 +22,7 @@ inline constexpr Telling kAudienceTelling{.isForOthers = true};
 struct ExportedBookmark {
     BranchPoint point;
     QString caption;
+    Index entry = {}; ///< The entry whose majorities the stage shows; 0 for none.
 
     /// True if the bookmark is in the time range, or just outside it. The tolerance is needed
     /// because users type rounded times.
@@ -46,6 +47,15 @@ using ExportProgress = std::function<bool(int done, int all)>;
 [[nodiscard]] Headline headlineAt(const Timeline &timeline, std::uint64_t moment,
                                   const ClusterView &view, std::vector<Violation> violations,
                                   const News &news);
+/// Returns `headline` with the majorities of `entry` after `moment`, as a bookmark keeps them.
+/// Changes nothing if `entry` is 0, or if the headline reports a violation.
+[[nodiscard]] Headline withLookAt(Headline headline, const Timeline &timeline, std::uint64_t moment,
+                                  Index entry);
+/// Returns the indexes whose cells the annotations of `headline` need, if withLookAt() has set them.
+[[nodiscard]] std::vector<Index> entriesLookedAt(const Headline &headline);
+/// Returns `headline` for the place at which the branch `name` begins. The old title moves to the
+/// detail.
+[[nodiscard]] Headline withOtherEnding(Headline headline, const QString &name);
 /// Returns a time as the corner of a frame and the foot of a slide show it.
 [[nodiscard]] QString exportedTime(Instant at);
 

@@ -136,6 +136,8 @@ private:
         content.headline = headlineAt(timeline, moment, view, m_film.violations, shot.news);
         if (!shot.bookmark.isEmpty())
             content.headline = withBookmark(std::move(content.headline), shot.bookmark.toStdString());
+        content.headline = withLookAt(std::move(content.headline), timeline, moment, shot.entry);
+        content.named = entriesLookedAt(content.headline);
         content.corner = exportedTime(view.now);
         content.marks.fixedLegend = m_passingMarks;
         content.hasDiagramKey = m_film.diagram.has_value();
@@ -274,7 +276,8 @@ std::vector<Film::Shot> Film::shots() const
         while (next < all.size() && isClearlyBefore({all[next].moment, all[next].at}, bookmark.point))
             ++next;
         all.insert(all.begin() + static_cast<std::ptrdiff_t>(next), count,
-                   {moment, at, stillNewsAt(timeline, bookmark.point), bookmark.caption.simplified()});
+                   {moment, at, stillNewsAt(timeline, bookmark.point), bookmark.caption.simplified(),
+                    bookmark.entry});
         next += count;
     }
     return all;

@@ -48,6 +48,7 @@ struct Film {
         News news;
         /// The caption of the bookmark at which the film pauses in this frame; otherwise empty.
         QString bookmark = {};
+        Index entry = {}; ///< The ExportedBookmark::entry of that bookmark.
     };
     /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
     [[nodiscard]] std::vector<Shot> shots() const;

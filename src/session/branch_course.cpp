@@ -1,5 +1,7 @@
 #include "session/branch_course.h"
 
+#include "formats/scenario/saved_branches.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -44,19 +46,6 @@ BranchCourse courseOf(const Snapshot &live, int id)
     return {id, live.timeline, live.actions, end, live.violations, live.parting};
 }
 
-RunPlace lastCommonPlace(const Recording &one, const Names &names, const RunPlace &end,
-                         const Recording &other, const Names &otherNames, const RunPlace &otherEnd)
-{
-    const auto isShared = [&](std::size_t i) {
-        return one[i].at == other[i].at && one[i].turnsFirst == other[i].turnsFirst
-               && actionText(one[i].action, names) == actionText(other[i].action, otherNames);
-    };
-    std::size_t count = 0;
-    while (count < std::min(one.size(), other.size()) && isShared(count))
-        ++count;
-    return std::min(lastPlaceWith(count, one, end), lastPlaceWith(count, other, otherEnd));
-}
-
 BranchPoint partingOf(const BranchCourse &one, const BranchCourse &other, const Branches &branches)
 {
     const Timeline &timeline = one.timeline;
@@ -89,6 +78,43 @@ ShownBookmarks bookmarksIn(const BranchCourse &course, const Branches &branches,
                < std::pair(other.mark.at, other.place ? other.place->moment : 0);
     });
     return shown;
+}
+
+std::vector<RunBookmark> bookmarksOfOrdinaryLines(const Snapshot &live,
+                                                  std::vector<RunBookmark> bookmarks)
+{
+    const BranchFacts &original = live.branches->all.front();
+    const bool isOriginal = original.id == live.branches->current;
+    ActionDigests digests(*live.actions, live.timeline.names());
+    std::erase_if(bookmarks, [&](const RunBookmark &mark) {
+        return mark.anchor
+                   ? !digests.hasPassed(mark, live.livePlace)
+                   : mark.at > live.livePlace.at || (!isOriginal && mark.at <= original.end);
+    });
+    return bookmarks;
+}
+
+QString savedBranchLinesOf(const Snapshot &live, const std::vector<RunBookmark> &bookmarks)
+{
+    const Branches &branches = *live.branches;
+    const auto positionOf = [&branches](int id) {
+        return static_cast<std::size_t>(std::ranges::find(branches.all, id, &BranchFacts::id)
+                                        - branches.all.begin());
+    };
+    std::vector<BranchToSave> saved;
+    for (const BranchFacts &branch : branches.all) {
+        const BranchCourse course = courseOf(live, branch.id);
+        // In a damaged folder, a later branch can lack its parent. It is saved below the first.
+        const std::size_t parent = positionOf(branch.parent);
+        saved.push_back(
+            {parent < saved.size() ? parent + 1 : std::min<std::size_t>(saved.size(), 1),
+             branch.name, *course.actions, course.timeline.names(), course.end});
+    }
+    const std::vector<RunBookmark> ordinary = bookmarksOfOrdinaryLines(live, bookmarks);
+    std::vector<RunBookmark> rest = bookmarks;
+    std::erase_if(rest,
+                  [&](const RunBookmark &mark) { return std::ranges::count(ordinary, mark) > 0; });
+    return branchLinesOf(saved, positionOf(branches.current), std::move(rest));
 }
 
 } // namespace flotilla

@@ -23,18 +23,21 @@ struct BranchCourse {
 /// Returns the course of the branch `id`, which `live` must have.
 [[nodiscard]] BranchCourse courseOf(const Snapshot &live, int id);
 
-/// Returns the last place that two runs with the same set-up have in common. Each run is given by
-/// its actions, the names in them, and its end.
-[[nodiscard]] RunPlace lastCommonPlace(const Recording &one, const Names &names,
-                                       const RunPlace &end, const Recording &other,
-                                       const Names &otherNames, const RunPlace &otherEnd);
-
 /// Returns the last point in the timeline of `one` that `other` has too. Both are among `branches`.
 [[nodiscard]] BranchPoint partingOf(const BranchCourse &one, const BranchCourse &other,
                                     const Branches &branches);
 
 /// Returns those of a run's `bookmarks` that belong to `course`, which is one of `branches`.
 [[nodiscard]] ShownBookmarks bookmarksIn(const BranchCourse &course, const Branches &branches,
+                                         const std::vector<RunBookmark> &bookmarks);
+
+/// Returns those of a run's `bookmarks` that a saved run has among its ordinary lines. These are the
+/// bookmarks of the current branch, except for flags whose caption is in the original run.
+[[nodiscard]] std::vector<RunBookmark> bookmarksOfOrdinaryLines(const Snapshot &live,
+                                                                std::vector<RunBookmark> bookmarks);
+/// Returns the lines with which a saved run lists the branches of `live`, with the rest of its
+/// `bookmarks`. No bookmark is written twice, so an edit of a caption applies to all branches.
+[[nodiscard]] QString savedBranchLinesOf(const Snapshot &live,
                                          const std::vector<RunBookmark> &bookmarks);
 
 } // namespace flotilla

@@ -143,6 +143,13 @@ void SessionLink::finishSync()
         Q_EMIT caughtUp();
 }
 
+Snapshot SessionLink::undeleted() const
+{
+    Snapshot live = m_liveSnapshot;
+    live.branches = m_shownSnapshot.branches;
+    return live;
+}
+
 void SessionLink::setLive(const Snapshot &snapshot)
 {
     const Snapshot before = std::exchange(m_liveSnapshot, snapshot);

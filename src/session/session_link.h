@@ -73,6 +73,8 @@ public:
     /// Returns the state that the window shows, without its feed: the live run, or a time in its
     /// history. The view is null if there is no run, and from beginSwitch() to the next show().
     [[nodiscard]] const Snapshot &shown() const { return m_shownSnapshot; }
+    /// Returns live() with the branches of shown(), which lack those that the user has deleted.
+    [[nodiscard]] Snapshot undeleted() const;
     /// Sets live(), and emits liveChanged().
     void setLive(const Snapshot &snapshot);
     /// Sets shown() and emits frameChanged(). Also emits textsChanged() if the texts are due for an

@@ -47,6 +47,16 @@ struct BranchArrival {
     std::variant<LeftBehind, RepeatReport> how;
 };
 
+/// What the headline adds to the state while a presenter stays at a page of a talk.
+struct PresentedPage {
+    QString bookmark = {}; ///< The caption of the page's bookmark, or "".
+    Index entry = {};      ///< As RunBookmark::entry.
+    QString ending = {};   ///< The title of the branch that parts at this page, or "".
+    /// True if the page tells a step that is no violation. A recent violation then leaves the
+    /// headline to that step.
+    bool hidesViolation = false;
+};
+
 /// Everything that the window shows of a run, at most once a frame.
 struct Snapshot : BackendReport {
     std::optional<Moment>
@@ -86,7 +96,8 @@ struct Snapshot : BackendReport {
 
     // The window adds these:
     ShownBookmarks bookmarks;
-    bool warnsOfBranch = false; ///< the user is to be told that acting here starts a branch
+    bool warnsOfBranch = false;        ///< the user is to be told that acting here starts a branch
+    std::optional<PresentedPage> page; ///< Empty unless the view is a page of a talk.
 
     /// Returns the number of the moment that the view shows.
     [[nodiscard]] std::uint64_t moment() const { return past ? past->number : timeline.end() - 1; }

@@ -113,6 +113,33 @@ private Q_SLOTS:
         QVERIFY2(differs < was.width() * was.height() / 100, qPrintable(QString::number(differs)));
     }
 
+    void slidesDoNotDependOnTheTimeZone()
+    {
+        const QByteArray usual = qgetenv("TZ");
+        QByteArrayList pdfs;
+        for (const char *zone : {"UTC0", "IST-5:30", "PST8"}) {
+            qputenv("TZ", zone);
+            QCOMPARE(slidesOf("cluster 3\nrun 300ms\n").code, 0);
+            pdfs << contents(talk());
+        }
+        usual.isEmpty() ? qunsetenv("TZ") : qputenv("TZ", usual);
+        QCOMPARE(pdfs.count(pdfs.first()), 3);
+    }
+
+    void slidesOfASavedRunHaveItsToldBranches()
+    {
+        const QByteArray run = "cluster 3\nat 500ms\nbookmark \"Calm\" # here\nat 1s\n"
+                               "#| branch 1 current\n#| branch 2 \"Plan B\"\n#| at 600ms\n#| crash S";
+        const QStringList few{QStringLiteral("--bookmarks-only")};
+        QCOMPARE(slidesOf(run + "1\n", few).code, 0);
+        QCOMPARE(pages(), 2);
+        const Outcome spoilt = slidesOf(run + "9\n", few);
+        QCOMPARE(spoilt.code, 1);
+        QVERIFY2(spoilt.err.contains(u"Plan B” is left out: line 8"), qPrintable(spoilt.err));
+        QCOMPARE(pages(), 1);
+        QVERIFY(slidesOf("cluster 3\nat 1s\n", few).err.contains(u"there is no bookmark"));
+    }
+
     void slidesHaveAPageForEachStepAndBookmark()
     {
         const QByteArray run = "cluster 3\nclient C1\nrun 500ms\nsubmit C1 \"Book seat 14A\"\nrun 100ms\n";

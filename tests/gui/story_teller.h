@@ -6,6 +6,7 @@
 
 #include <QFileDialog>
 #include <QInputDialog>
+#include <QMessageBox>
 
 namespace flotilla::test {
 
@@ -63,6 +64,20 @@ public:
         Q_EMIT link().stepEndRequested();
         rest();
     }
+    /// Presses Page Down, and skips the animation.
+    void pageDown()
+    {
+        pressKey(QStringLiteral("PgDown"));
+        if (window().cursor().isPlaying())
+            window().cursor().playStep();
+        Q_EMIT link().stepEndRequested();
+        rest();
+    }
+    void pageUp()
+    {
+        pressKey(QStringLiteral("PgUp"));
+        rest();
+    }
     void playFor(Duration time)
     {
         window().cursor().toPresent();
@@ -82,9 +97,15 @@ public:
         dialog->accept();
         QVERIFY(isReady());
     }
-    void save(const QString &name, CommandId how = CommandId::SaveRun)
+    /// If the slides can have only the bookmarks, answers with the button that begins with `pages`.
+    void save(const QString &name, CommandId how = CommandId::SaveRun,
+              const QString &pages = QStringLiteral("Every step"))
     {
         command(how);
+        if (const auto *question = qobject_cast<QMessageBox *>(part("slidesQuestion")))
+            for (QAbstractButton *button : question->buttons())
+                if (Commands::nameOf(button->text()).startsWith(pages))
+                    button->click();
         QVERIFY(awaits([] { return QApplication::activeModalWidget() != nullptr; }));
         auto *dialog = window().findChildren<QFileDialog *>().last();
         Q_EMIT dialog->fileSelected(path(name));

@@ -1,14 +1,11 @@
-#include "core/hash.h"
-#include "gui/files/run_deck.h"
+#include "gui/branched_run.h"
 #include "picture/slide_referee.h"
 #include "session/branch_course.h"
-#include "session/watched.h"
-#include "sim/run.h"
+#include "talk/run_deck.h"
 
 #include <QTest>
 
 #include <map>
-#include <random>
 #include <set>
 
 using namespace flotilla;
@@ -29,10 +26,10 @@ private Q_SLOTS:
     void eachStepAndBookmarkHasOnePage()
     {
         QFETCH(int, seed);
-        generateRun(seed);
-        const std::vector<int> ids = toldBranchesOf(live(), m_bookmarks);
+        m_run = std::make_unique<BranchedRun>(seed);
+        const std::vector<int> ids = toldBranchesOf(live(), m_run->bookmarks);
         checkChoiceOfBranches(ids);
-        const Deck deck{deckBranchesOf(live(), m_bookmarks)};
+        const Deck deck{deckBranchesOf(live(), m_run->bookmarks, ids)};
         const std::vector<Slide> slides = slidesOf(deck);
         QVERIFY(slides.size() <= Deck::kMostPages);
         QVERIFY(std::ranges::is_sorted(slides, {}, &Slide::branch));
@@ -40,7 +37,7 @@ private Q_SLOTS:
         for (std::size_t branch = 0; branch < ids.size(); ++branch) {
             const BranchCourse course = courseOf(live(), ids[branch]);
             pasts.emplace_back(course);
-            SlideReferee referee(deck, branch, m_setup, *course.actions);
+            SlideReferee referee(deck, branch, m_run->setup, *course.actions);
             QCOMPARE(referee.faultIn(slides), QString());
         }
         checkSteps(pasts, slides);
@@ -57,132 +54,10 @@ private Q_SLOTS:
     }
 
 private:
-    /// Identifies each moment of a branch by all that has led to it.
-    struct Past {
-        Timeline timeline;
-        std::vector<std::uint64_t> digests;
+    using Past = BranchedRun::Past;
+    using Marked = BranchedRun::Marked;
 
-        explicit Past(const BranchCourse &course) : timeline(course.timeline)
-        {
-            std::uint64_t digest = 0;
-            std::size_t actions = 0;
-            timeline.forEach(0, timeline.end(), [&](const Moment &moment) {
-                digest = hashOf(digest, moment.at.micros, moment.marks.bits(), moment.messageId);
-                if (moment.marks.contains(Mark::Act))
-                    digest = hashOf(digest, hashOf(actionText((*course.actions)[actions++].action,
-                                                              timeline.names())));
-                digests.push_back(digest);
-            });
-        }
-        [[nodiscard]] bool has(const BranchPoint &point, std::uint64_t digest) const
-        {
-            const std::uint64_t next = point.moment + 1;
-            return next <= timeline.end() && digests[point.moment] == digest
-                   && point.at <= (next < timeline.end() ? timeline.moment(next).at
-                                                         : timeline.frontier());
-        }
-    };
-    struct Marked {
-        QString caption;
-        BranchPoint point;
-        std::uint64_t digest = 0;
-    };
-
-    [[nodiscard]] const Snapshot &live() const
-    {
-        QCoreApplication::processEvents();
-        return m_watched->last;
-    }
-
-    void generateRun(int seed)
-    {
-        m_random.seed(static_cast<unsigned>(seed));
-        m_bookmarks.clear();
-        m_marked.clear();
-        m_setup = clusterOf(seed % 2 == 0 ? 3 : 5, 1);
-        m_setup.links = {}; // random delays
-        m_setup.seed = static_cast<std::uint64_t>(seed);
-        RunSource source = plainRun(m_setup);
-        source.options.simulated = true;
-        m_watched = std::make_unique<Watched>();
-        Session &session = m_watched->session;
-        session.open(source);
-        play(30);
-        for (int move = 0; move < 24; ++move) {
-            const BranchFacts any = live().branches->all[m_random() % live().branches->all.size()];
-            if (const auto kind = m_random() % 20; kind < 7)
-                session.act(anyAction(move));
-            else if (kind < 12)
-                session.branchAt(anyPoint(), anyAction(move));
-            else if (kind < 16)
-                addBookmark(QStringLiteral("第 %1, \"so\" = 50 %").arg(move), anyPoint());
-            else if (kind < 18)
-                session.goToBranch(any.id);
-            else if (kind < 19)
-                session.nameBranch(any.id, QStringLiteral("Plan <%1>").arg(move));
-            else
-                session.undo();
-            play(m_random() % 3 == 0 ? 0 : m_random() % 25);
-        }
-    }
-
-    void play(std::size_t events)
-    {
-        for (std::size_t i = 0; i < events; ++i)
-            m_watched->session.step();
-    }
-
-    [[nodiscard]] Action anyAction(int move)
-    {
-        const ClusterView &view = *live().view;
-        const ServerView &server = view.servers[m_random() % view.servers.size()];
-        switch (m_random() % 10) {
-        case 0:
-        case 1:
-            return server.up ? Action(act::Crash{server.id}) : act::Restart{{server.id}};
-        case 2:
-            return server.paused ? Action(act::Resume{server.id}) : act::Pause{server.id};
-        case 3:
-            return act::Isolate{server.id};
-        case 4:
-            return act::Heal{};
-        case 5:
-            return act::Disk{{server.id}, {std::pair(Duration::millis(8), Duration::millis(30))}};
-        case 6:
-            return act::Settle{};
-        default:
-            return act::Submit{Names::clientId(0),
-                               "Book seat " + std::to_string(move) + " for Amira", std::nullopt};
-        }
-    }
-
-    /// Returns a point of the current branch: right before an action, at a moment, or between two.
-    [[nodiscard]] BranchPoint anyPoint()
-    {
-        const Timeline &timeline = live().timeline;
-        if (const auto point = pointBefore(timeline, 1 + m_random() % 2);
-            point && m_random() % 3 == 0)
-            return *point;
-        const std::uint64_t moment = timeline.end() - 1 - m_random() % (timeline.end() * 2 / 3 + 1);
-        const Instant at = timeline.moment(moment).at;
-        if (moment + 1 == timeline.end() || timeline.moment(moment + 1).marks.contains(Mark::Act)
-            || m_random() % 2 == 0)
-            return {moment, at};
-        return {moment, at + Duration{(timeline.moment(moment + 1).at - at).micros / 2}};
-    }
-
-    void addBookmark(const QString &caption, const BranchPoint &wanted)
-    {
-        const BranchCourse course = courseOf(live(), live().branches->current);
-        const std::size_t count = course.actions->size();
-        RunPlace place = placeOf(course.timeline, count, wanted);
-        place = std::min(place, lastPlaceWith(place.actions, *course.actions, course.end));
-        m_bookmarks.push_back(
-            {place.at, caption,
-             ActionDigests(*course.actions, course.timeline.names()).anchorAt(place)});
-        const BranchPoint point = pointOf(course.timeline, count, place);
-        m_marked.push_back({caption, point, Past(course).digests[point.moment]});
-    }
+    [[nodiscard]] const Snapshot &live() const { return m_run->live(); }
 
     void checkChoiceOfBranches(const std::vector<int> &ids) const
     {
@@ -199,7 +74,7 @@ private:
             const auto isOwn = [&](const Marked &one) {
                 return own.has(one.point, one.digest) && !parent.has(one.point, one.digest);
             };
-            if (!branch.name.isEmpty() || std::ranges::any_of(m_marked, isOwn))
+            if (!branch.name.isEmpty() || std::ranges::any_of(m_run->marked, isOwn))
                 expected.insert(branch.id);
             if (const auto place = std::ranges::find(ids, branch.id); place != ids.end())
                 QVERIFY(std::find(place, ids.end(), branch.parent) == ids.end());
@@ -215,15 +90,22 @@ private:
             return Key(number, past.digests[past.timeline.story().step(number).last().moment]);
         };
         std::set<Key> told;
+        std::set<std::pair<std::size_t, std::size_t>> hasOwnPage;
         std::map<std::size_t, std::size_t> nextStep;
         std::map<std::size_t, std::uint64_t> partingMoment;
         for (const Slide &slide : slides) {
             if (std::holds_alternative<PartingSlide>(slide.subject))
                 partingMoment[slide.branch] = slide.point.moment;
-            if (const auto *step = std::get_if<StepSlide>(&slide.subject)) {
-                QVERIFY(told.insert(keyOf(pasts[slide.branch], step->number)).second);
-                QVERIFY(std::exchange(nextStep[slide.branch], step->number + 1) <= step->number);
-            }
+            const auto step = slide.step();
+            if (!step)
+                continue;
+            // Only a further bookmark repeats a step.
+            const bool isNew = told.insert(keyOf(pasts[slide.branch], *step)).second;
+            QVERIFY(isNew || std::holds_alternative<BookmarkSlide>(slide.subject));
+            QVERIFY(isNew || !hasOwnPage.contains({slide.branch, *step}));
+            if (std::holds_alternative<StepSlide>(slide.subject))
+                hasOwnPage.insert({slide.branch, *step});
+            QVERIFY(std::exchange(nextStep[slide.branch], *step + 1) <= *step + (isNew ? 0 : 1));
         }
         for (std::size_t branch = 0; branch < pasts.size(); ++branch) {
             const RunStory &story = pasts[branch].timeline.story();
@@ -238,7 +120,7 @@ private:
 
     void checkBookmarks(const std::vector<Past> &pasts, const std::vector<Slide> &slides)
     {
-        for (const Marked &marked : m_marked) {
+        for (const Marked &marked : m_run->marked) {
             const auto isIts = [&](const Slide &slide) {
                 const auto *bookmark = std::get_if<BookmarkSlide>(&slide.subject);
                 return bookmark != nullptr && bookmark->caption == marked.caption;
@@ -249,13 +131,18 @@ private:
             if (first == pasts.end())
                 continue;
             const Slide &slide = *std::ranges::find_if(slides, isIts);
+            QCOMPARE(slide.branch, static_cast<std::size_t>(first - pasts.begin()));
+            ++m_bookmarkCount;
+            if (const auto step = slide.step()) {
+                QVERIFY(marked.point.at <= endOfStep(first->timeline, *step).at + Duration{1});
+                QVERIFY(!(slide.point < marked.point));
+                continue;
+            }
             // A dropped message is recorded with the next event, so a bookmark can gain its moment.
             QCOMPARE(slide.point.at, marked.point.at);
             QVERIFY(slide.point.moment >= marked.point.moment);
             for (std::uint64_t later = slide.point.moment; later > marked.point.moment; --later)
                 QVERIFY(first->timeline.moment(later).marks == Marks(Mark::Loss));
-            QCOMPARE(slide.branch, static_cast<std::size_t>(first - pasts.begin()));
-            ++m_bookmarkCount;
         }
     }
 
@@ -282,20 +169,16 @@ private:
             }
             const Slide &from = slides[parting->fromPage - 1];
             const Past &theirs = pasts[from.branch];
-            const auto *step = std::get_if<StepSlide>(&from.subject);
+            const auto step = from.step();
             const std::uint64_t moment =
-                step ? theirs.timeline.story().step(step->number).last().moment : from.point.moment;
+                step ? theirs.timeline.story().step(*step).last().moment : from.point.moment;
             QVERIFY(moment <= slide.point.moment && theirs.digests[moment] == own.digests[moment]);
             QVERIFY(own.timeline.story().stepsUpTo(slide.point.moment)
                     <= own.timeline.story().stepsUpTo(moment) + 1);
         }
     }
 
-    std::mt19937 m_random;
-    RunSetup m_setup;
-    std::unique_ptr<Watched> m_watched;
-    std::vector<RunBookmark> m_bookmarks;
-    std::vector<Marked> m_marked;
+    std::unique_ptr<BranchedRun> m_run;
     int m_pageCount = 0;
     int m_partingCount = 0;
     int m_bookmarkCount = 0;

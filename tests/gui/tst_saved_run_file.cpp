@@ -62,6 +62,7 @@ private Q_SLOTS:
         QTest::newRow("page") << recordWith("say \"Look.\"\n") << true;
         QTest::newRow("expect") << recordWith("expect leaders 0\n") << true;
         QTest::newRow("leader") << recordWith("at 1s\ncrash leader\n") << true;
+        QTest::newRow("unplayable branch") << recordWith("#| branch 1\n#| crash S9\n") << true;
         QTest::newRow("no heading") << QByteArray("cluster 3\nat 1s\n") << true;
         QTest::newRow("no scenario") << QByteArray("Dear diary\xff") << true;
     }
@@ -74,6 +75,30 @@ private Q_SLOTS:
         QCOMPARE(*copy, isCopied ? path("talk.earlier-1.flotilla") : QString());
         QCOMPARE(bytesOfFile(path("talk.earlier-1.flotilla")), isCopied ? content : QByteArray());
         QVERIFY(bytesOfFile(path("talk.flotilla")).endsWith("at 2s\n"));
+    }
+
+    void aFileIsCopiedIfABranchOrItsNameWouldBeLost_data()
+    {
+        QTest::addColumn<QByteArray>("branches");
+        QTest::addColumn<bool>("isCopied");
+        const QByteArray first = "#| branch 1 \"Calm\" current\n";
+        const QByteArray second = "#| branch 2 parent=1\n#| at 1s\n#| crash S1\n";
+        QTest::newRow("same") << first + second << false;
+        QTest::newRow("continued") << first + second + "#| crash S2\n#| at 3s\n" << false;
+        QTest::newRow("one more") << first + "#| branch 3 parent=1\n" + second << false;
+        QTest::newRow("renamed") << "#| branch 1 \"Quiet\" current\n" + second << true;
+        QTest::newRow("deleted") << first << true;
+        QTest::newRow("replaced") << first + "#| branch 2\n#| at 1s\n#| crash S2\n" << true;
+    }
+    void aFileIsCopiedIfABranchOrItsNameWouldBeLost()
+    {
+        QFETCH(QByteArray, branches);
+        QFETCH(bool, isCopied);
+        QVERIFY(
+            saveFile(path("talk"), recordWith("at 2s\n#| branch 1 \"Calm\" current\n"
+                                              "#| branch 2 parent=1\n#| at 1s\n#| crash S1\n")));
+        const SavedRunFile next{QString::fromUtf8(recordWith("at 2s\n" + branches)), {}};
+        QCOMPARE(next.save(path("talk"), true)->isEmpty(), !isCopied);
     }
 
     void anEarlierCopyStays()

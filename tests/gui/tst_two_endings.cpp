@@ -1,9 +1,16 @@
+#include "gui/base/background.h"
+#include "gui/files/file_commands.h"
 #include "gui/story_teller.h"
 #include "gui/time/tape_view.h"
 #include "gui/window/side_panel.h"
+#include "talk/run_deck.h"
 
 #include <QContextMenuEvent>
+#include <QProcess>
 #include <QStandardPaths>
+#include <QThread>
+
+#include <atomic>
 
 using namespace flotilla;
 using test::StoryTeller;
@@ -97,6 +104,192 @@ private Q_SLOTS:
         QCOMPARE(m_user->point().at, Instant{100'000});
     }
 
+    void pageDownGoesOnLiveOnceThePresenterHasActed()
+    {
+        presentFromTheBeginning();
+        m_user->pageDown();
+        QCOMPARE(branch(), 1);
+        m_user->act(act::Crash{Names::serverId(2)});
+        const Instant acted = m_user->live().view->now;
+        m_user->pageDown();
+        QVERIFY(m_user->live().view->now > acted);
+        m_user->command(CommandId::Present);
+        QCOMPARE(branch(), 4);
+    }
+
+    void playingWhatIsRecordedKeepsTheOrder()
+    {
+        presentFromTheBeginning();
+        m_user->command(CommandId::PlayPause);
+        QTRY_VERIFY(m_user->point().at > Instant{});
+        m_user->command(CommandId::PlayPause);
+        m_user->window().cursor().lookAt(Instant{899'000});
+        m_user->pageDown();
+        QCOMPARE(m_user->headline(), QStringLiteral("Another ending: crash S1"));
+        QVERIFY(m_user->point() == m_fork && m_user->notice().isEmpty());
+        m_user->command(CommandId::Present);
+        QCOMPARE(branch(), 3);
+        QVERIFY(!m_user->shown().past);
+    }
+
+    void playGoesOnAfterTheLastPage()
+    {
+        m_user->bookmark(QStringLiteral("The end"));
+        m_user->command(CommandId::Present);
+        const Instant end = m_user->live().view->now;
+        m_user->pageDown();
+        QVERIFY(m_user->notice("messageBar").startsWith(u"The talk has ended. Play goes on"));
+        QCOMPARE(m_user->live().view->now, end);
+        m_user->command(CommandId::PlayPause);
+        QTRY_VERIFY(m_user->live().view->now > end);
+        m_user->command(CommandId::PlayPause);
+        QVERIFY(m_user->notice("messageBar").isEmpty());
+        const Instant played = m_user->live().view->now;
+        m_user->pageDown();
+        QVERIFY(m_user->live().view->now > played);
+    }
+
+    void aRunThatStillPlaysBecomesATalkAtItsBeginning()
+    {
+        m_user->command(CommandId::PlayPause);
+        presentFromTheBeginning();
+        QTRY_COMPARE(branch(), 1);
+    }
+
+    void anOpenedTalkIsPresentedTwiceWithPageDownAlone()
+    {
+        m_user->bookmark(QStringLiteral("The end"));
+        m_user->save(QStringLiteral("talk.flotilla"));
+        m_user->open(QStringLiteral("talk.flotilla"));
+        std::array<QStringList, 2> passes;
+        for (QStringList &headlines : passes) {
+            m_user->command(CommandId::Present);
+            while (!m_user->notice("messageBar").startsWith(u"The talk has ended")
+                   && headlines.size() < 100) {
+                m_user->pageDown();
+                headlines << m_user->headline();
+            }
+            m_user->command(CommandId::Present);
+            QVERIFY(branch() == 3 && !m_user->shown().past);
+        }
+        QCOMPARE(passes[0].filter(QStringLiteral("Another ending")).size(), 2);
+        QVERIFY(passes[0].at(1).contains(u"starts an election"));
+        QCOMPARE(passes[0].last(), QStringLiteral("⚑ The end"));
+        QCOMPARE(passes[1], passes[0]);
+    }
+
+    void aLiveDemonstrationIsNoTalk()
+    {
+        const Instant ofWhatIf = m_user->live().view->now;
+        m_user->command(CommandId::Present);
+        m_user->pageDown();
+        QVERIFY(m_user->live().view->now > ofWhatIf);
+        m_user->command(CommandId::Present);
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        m_user->rest();
+        m_user->bookmark(QStringLiteral("Only one"));
+        const Instant end = m_user->live().view->now;
+        m_user->command(CommandId::Present);
+        m_user->pageDown();
+        QVERIFY(m_user->live().view->now > end);
+    }
+
+    void aBookmarkKeepsTheMajoritiesOfAnEntry()
+    {
+        m_user->window().selection().choose(EntryHit{Names::serverId(2), Index{2}});
+        m_user->window().selection().ask();
+        QTRY_COMPARE(m_user->canvas().headline().argument.groups.size(), 2U);
+        const Argument majorities = m_user->canvas().headline().argument;
+        m_user->bookmark(QStringLiteral("The seat is safe"));
+        m_user->save(QStringLiteral("talk.flotilla"));
+        QVERIFY(m_user->contentOf(QStringLiteral("talk.flotilla"))
+                    .contains("\nbookmark \"The seat is safe\" look entry.2 # here\n"));
+        m_user->open(QStringLiteral("talk.flotilla"));
+        presentFromTheBeginning();
+        for (int press = 0; press < 60 && !m_user->headline().endsWith(u"is safe"); ++press)
+            m_user->pageDown();
+        QVERIFY(m_user->canvas().headline().argument == majorities);
+
+        const std::vector<RunBookmark> &bookmarks = m_user->window().opener().bookmarks();
+        const Deck deck{deckBranchesOf(m_user->live(), bookmarks, {1, 2, 3})};
+        const Slide last = slidesOf(deck).back();
+        const Headline slide =
+            headlineOfSlide(deck, last, viewAt(deck.branches[2].timeline, last.point));
+        QVERIFY(slide.argument == majorities && slide.detail.ends_with(majorities.sentence));
+    }
+
+    void theExportOffersTheBookmarksAlone()
+    {
+        const int steps = exportedPages(QStringLiteral("steps.pdf"));
+        m_user->window().cursor().lookAtStep(2);
+        m_user->bookmark(QStringLiteral("We have a leader"));
+        m_user->command(CommandId::ExportSlides);
+        auto *question = qobject_cast<QMessageBox *>(m_user->part("slidesQuestion"));
+        QVERIFY(question != nullptr);
+        QStringList offers;
+        for (const QAbstractButton *button : question->buttons())
+            offers << button->text();
+        question->close();
+        QVERIFY(offers.contains(u"&Bookmarks only (3 pages)"));
+        QVERIFY(offers.contains(QStringLiteral("&Every step (%1 pages)").arg(steps)));
+        QCOMPARE(exportedPages(QStringLiteral("all.pdf")), steps);
+        m_user->save(QStringLiteral("few.pdf"), CommandId::ExportSlides,
+                     QStringLiteral("Bookmarks"));
+        QCOMPARE(pagesOf(QStringLiteral("few.pdf")), 3);
+    }
+
+    void renderGivesTheSlidesOfTheWindow()
+    {
+        m_user->bookmark(QStringLiteral("The end"));
+        m_user->save(QStringLiteral("talk.flotilla"));
+        m_user->open(QStringLiteral("talk.flotilla"));
+        m_user->save(QStringLiteral("window.pdf"), CommandId::ExportSlides);
+        const QString pdf = QStringLiteral("render.pdf");
+        for (const QString &run :
+             {m_user->path(QStringLiteral("talk.flotilla")), m_user->live().dataFolder}) {
+            QCOMPARE(QProcess::execute(QStringLiteral(FLOTILLA_CLI),
+                                       {QStringLiteral("render"), run, QStringLiteral("--out"),
+                                        m_user->path(pdf)}),
+                     0);
+            QCOMPARE(pagesOf(pdf), pagesOf(QStringLiteral("window.pdf")));
+            QVERIFY(m_user->contentOf(pdf) == m_user->contentOf(QStringLiteral("window.pdf")));
+        }
+    }
+
+    void aBranchThatCannotBePlayedIsNamed()
+    {
+        m_user->openText(
+            "cluster 3\nat 1s\n#| branch 1 current\n#| branch 2 \"Plan B\"\n#| crash S9\n"
+            "#| branch 3\n#| crash S1\n");
+        QVERIFY(m_user->notice("messageBar").startsWith(u"Branch “Plan B” is left out (line 5: "));
+        QCOMPARE(m_user->live().branches->all.size(), 2U);
+        m_user->openText("cluster 3\nspeed 1\nat 1s\n#| branch 1 current\n#| branch 2\n");
+        QVERIFY(m_user->notice("messageBar").contains(u"left out, because a file with “speed”"));
+    }
+
+    void quittingDuringAnExportAsksFirst()
+    {
+        const auto isWriting = std::make_shared<std::atomic<bool>>(true);
+        m_user->window().findChild<FileCommands *>()->exportFile(
+            {}, QStringLiteral("PDF (*.pdf)"), QStringLiteral("pdf"),
+            [isWriting](const QString &, const ExportProgress &goOn) -> Result<Done> {
+                while (goOn(1, 2))
+                    QThread::yieldCurrentThread();
+                *isWriting = false;
+                return cancelledExport();
+            });
+        auto *dialog = m_user->window().findChildren<QFileDialog *>().last();
+        Q_EMIT dialog->fileSelected(m_user->path(QStringLiteral("long.pdf")));
+        dialog->close();
+        QVERIFY(!m_user->window().close());
+        QVERIFY(m_user->pressButton(QStringLiteral("Keep writing")));
+        QVERIFY(*isWriting && m_user->window().isVisible());
+        QCOMPARE(backgroundPool().activeThreadCount(), 1);
+        QVERIFY(!m_user->window().close());
+        QVERIFY(m_user->pressButton(QStringLiteral("Close anyway")));
+        QTRY_VERIFY(!*isWriting && !m_user->window().isVisible());
+    }
+
     void theFileMenuHasALetterForSlidesAlone()
     {
         const Commands &commands = m_user->window().commands();
@@ -143,6 +336,13 @@ private:
     [[nodiscard]] int branch() { return m_user->live().branches->current; }
     [[nodiscard]] TapeView &tape() { return *m_user->window().findChild<TapeView *>(); }
     [[nodiscard]] QPoint fork() { return {qRound(tape().place().x(m_fork.at)), 10}; }
+
+    void presentFromTheBeginning()
+    {
+        m_user->command(CommandId::Present);
+        StoryTeller::pressKey(QStringLiteral("Home"));
+        m_user->rest();
+    }
 
     /// Returns the items that switch branches.
     [[nodiscard]] QStringList openMenuOfFork()

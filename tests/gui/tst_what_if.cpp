@@ -57,9 +57,7 @@ private Q_SLOTS:
         QVERIFY(!prompt().contains(u"branch") && !isFading());
         m_user->playFor(Duration::millis(200));
         m_user->save(QStringLiteral("branch.flotilla"));
-        QVERIFY(m_user->notice("messageBar").contains(u"It has only the branch"));
-        QVERIFY(m_user->notice("messageBar")
-                    .contains(QDir::toNativeSeparators(m_user->live().dataFolder)));
+        QVERIFY(m_user->notice("messageBar").contains(u"It has 2 branches"));
         QCOMPARE(m_user->notice(), told);
         m_user->window().side().choose(CommandId::ShowDisk);
         QTRY_COMPARE(m_user->textOf("parentLabel"),

@@ -11,7 +11,7 @@
 using namespace flotilla;
 using test::StoryTeller;
 
-/// Seeded: going back, acting, bookmarks, the way back, repeating, Undo, saving and reopening.
+/// Seeded: going back, acting, bookmarks, repeating, Undo, presenting, saving and reopening.
 class TestWhatIfMixed : public QObject {
     Q_OBJECT
 
@@ -44,6 +44,7 @@ private Q_SLOTS:
             makeMove();
             checkBookmarks();
         }
+        present();
         exportSlides();
         saveAndReopen();
     }
@@ -255,6 +256,25 @@ private:
         QCOMPARE(m_user->captions().size(), fitting.size());
     }
 
+    /// Pages forth and back through the talk, which must leave the run as it is.
+    void present()
+    {
+        const Snapshot before = m_user->live();
+        const QSet<QString> committed = messagesOnDisk();
+        m_user->command(CommandId::Present);
+        m_user->command(CommandId::ToBeginning);
+        for (int press = 0; press < 60 && m_user->shown().page; ++press) {
+            if (m_random() % 5 == 0)
+                m_user->pageUp();
+            else
+                m_user->pageDown();
+        }
+        m_user->command(CommandId::Present);
+        QCOMPARE(m_user->live().branches->current, before.branches->current);
+        QCOMPARE(m_user->live().runHash, before.runHash);
+        QCOMPARE(messagesOnDisk(), committed);
+    }
+
     void exportSlides()
     {
         const Snapshot before = m_user->live();
@@ -291,16 +311,22 @@ private:
         const QString name = QStringLiteral("talk %1.%2").arg(++m_files);
         m_user->save(name.arg(u"a.ndjson"));
         m_user->save(name.arg(u"flotilla"));
-        QCOMPARE(m_user->notice("messageBar").contains(u"only the branch"),
-                 before.branches->all.size() > 1);
+        QCOMPARE(m_user->notice("messageBar").contains(u"branches, with their names"),
+                 m_user->shown().branches->all.size() > 1);
+        const std::size_t branches = m_user->shown().branches->all.size();
         m_user->open(name.arg(u"flotilla"));
         m_user->save(name.arg(u"b.ndjson"));
         QCOMPARE(m_user->live().runHash, before.runHash);
         QVERIFY(bytesOfFile(m_user->path(name.arg(u"a.ndjson")))
                 == bytesOfFile(m_user->path(name.arg(u"b.ndjson"))));
         QCOMPARE(m_user->captions(), captions);
+        QCOMPARE(m_user->live().branches->all.size(), branches);
+        // The file lacks the bookmarks that Undo has taken out of every branch.
+        const QList<RunBookmark> saved = m_user->live().bookmarksOfFile();
         std::erase_if(m_marks, [&](const auto &mark) {
-            return pastOf(mark.second.point) != mark.second.past;
+            return std::ranges::none_of(saved, [&](const RunBookmark &one) {
+                return one.caption == mark.first && one.at == mark.second.point.at;
+            });
         });
     }
 

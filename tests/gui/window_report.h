@@ -6,6 +6,7 @@
 #include "gui/main_window.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
+#include "session/branch_title.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -40,8 +40,8 @@ public:
                 fault = QStringLiteral("time goes back");
             else if (words.contains(QRegularExpression(QStringLiteral("\\b[Yy]our?\\b"))))
                 fault = QStringLiteral("it addresses the user");
-            else if (const auto *step = std::get_if<StepSlide>(&slide.subject))
-                fault = faultOfStep(step->number, slide.point, view, headline);
+            else if (const auto step = slide.step())
+                fault = faultOfStep(*step, slide, view, headline);
             if (!fault.isEmpty())
                 return QStringLiteral("page %1, “%2”: %3")
                     .arg(QString::number(page + 1), words, fault);
@@ -55,9 +55,10 @@ public:
 private:
     [[nodiscard]] const Timeline &timeline() const { return m_deck.branches[m_branch].timeline; }
 
-    [[nodiscard]] QString faultOfStep(std::size_t number, const BranchPoint &point,
+    [[nodiscard]] QString faultOfStep(std::size_t number, const Slide &slide,
                                       const ClusterView &view, const Headline &headline)
     {
+        const BranchPoint &point = slide.point;
         const RunStory &story = timeline().story();
         const StoryStep step = story.step(number);
         const std::uint64_t end = step.last().moment;
@@ -81,12 +82,13 @@ private:
         movedPages += point.at > atEnd.now ? 1 : 0;
         if (headline.isBroken != (step.first().as<fact::Violated>() != nullptr))
             return QStringLiteral("only a violation is red, and each is");
-        return headline.isBroken ? QString() : faultOfCaption(number, point, headline);
+        return headline.isBroken ? QString() : faultOfCaption(number, slide, headline);
     }
 
-    [[nodiscard]] QString faultOfCaption(std::size_t number, const BranchPoint &point,
+    [[nodiscard]] QString faultOfCaption(std::size_t number, const Slide &slide,
                                          const Headline &headline)
     {
+        const BranchPoint &point = slide.point;
         m_isWorking =
             m_isWorking
             && replayTo(m_replay, m_actions, placeOf(timeline(), m_actions.size(), point)).ok();
@@ -98,7 +100,13 @@ private:
         ++replayedPages;
         const News known =
             newsSoFar({.steps = number + 1, .isStep = true}, past, point.moment, kAudienceTelling);
-        return known.title == headline.title && known.detail == headline.detail
+        Headline expected{known.title, known.detail};
+        if (const auto *bookmark = std::get_if<BookmarkSlide>(&slide.subject))
+            expected = withBookmark(std::move(expected), bookmark->caption.toStdString());
+        if (const Argument &look = headline.argument;
+            look.entry != Index{} && !look.sentence.empty())
+            expected.detail = known.title + ' ' + look.sentence;
+        return expected.title == headline.title && expected.detail == headline.detail
                    ? QString()
                    : QString::fromStdString("a run that ends here says “" + known.title + ' '
                                             + known.detail + "”");

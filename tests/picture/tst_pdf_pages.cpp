@@ -65,6 +65,32 @@ private Q_SLOTS:
         }
     }
 
+    void theHeadlineIsTheFirstTextOfAPage()
+    {
+        m_deck.title = QStringLiteral("Seats");
+        SlidePainter pages(m_deck, slidesOf(m_deck));
+        InkSheet sheet;
+        QPainter painter(&sheet);
+        pages.paint(painter, 0);
+        const std::vector<Ink> &inks = sheet.recorder.inks;
+        QCOMPARE(std::ranges::find_if_not(inks, &QString::isEmpty, &Ink::text)->text, m_deck.title);
+    }
+
+    void aDocumentWithoutATitleIsNamedAfterItsFile()
+    {
+        const auto hasTitle = [](const QByteArray &pdf, const QByteArray &title) {
+            QByteArray wide = "/Title (\xfe\xff";
+            for (const char letter : title)
+                wide += QByteArray(1, '\0') + letter;
+            return pdf.contains(wide + ')') || pdf.contains("/Title (" + title + ')');
+        };
+        m_deck.runFile = QStringLiteral("Run of 1/9/27");
+        QVERIFY(hasTitle(pdfWithTitle({}), "talk"));
+        m_deck.runFile = QStringLiteral("orders.flotilla");
+        QVERIFY(hasTitle(pdfWithTitle({}), "orders"));
+        QVERIFY(hasTitle(pdfWithTitle(QStringLiteral("Seats")), "Seats"));
+    }
+
     void theFirstPageHasTheTitle()
     {
         m_deck.title = QStringLiteral("Who gets <b>seat</b> 14A?");

@@ -98,6 +98,8 @@ Result<Done> measureBranch(Figures &figures)
     figures.push_back({QStringLiteral("branch: 5 real servers stand as they did"),
                        QStringLiteral("time to restart 5 real servers in an earlier state"),
                        *restore, B::AtMost, 20, QStringLiteral("ms")});
+    if (auto saved = measureSavedRun(figures); !saved)
+        return saved;
     return measureComparison(figures);
 }
 

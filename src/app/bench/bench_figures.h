@@ -59,6 +59,9 @@ Result<Done> measureTimeline(Figures &figures);
 Result<Done> measureBranch(Figures &figures);
 /// The reruns that compare a branch with its parent. measureBranch() includes these figures.
 Result<Done> measureComparison(Figures &figures);
+/// Measures the opening of a saved run with many branches, and paging through it. measureBranch()
+/// includes these figures.
+Result<Done> measureSavedRun(Figures &figures);
 /// The search for a shortest run.
 Result<Done> measureSearch(Figures &figures);
 /// Many runs of one scenario.

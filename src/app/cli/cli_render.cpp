@@ -1,5 +1,6 @@
 #include "app/cli/cli_verbs.h"
 
+#include "app/cli/cli_slides.h"
 #include "app/cli/cli_verb.h"
 #include "app/terminal.h"
 #include "formats/files/held_files.h"
@@ -65,10 +66,12 @@ struct RenderChoices {
         cliOption("fps", "Frames per second, 1 to 50 (default: 25).", "N", "25");
     QCommandLineOption seed =
         cliOption("seed", "Seed of a scenario. Overrides the seed of the file.", "N");
+    QCommandLineOption bookmarksOnly = cliOption(
+        "bookmarks-only", "Slides get a page only for each bookmark and each other ending.");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {at, from, to, out, size, scale, theme, view, pace, fps, seed};
+        return {at, from, to, out, size, scale, theme, view, pace, fps, seed, bookmarksOnly};
     }
 };
 
@@ -100,6 +103,7 @@ struct RenderOptions {
     std::optional<Instant> to;
     std::optional<std::uint64_t> seed;
     Film film; ///< its look
+    bool hasOnlyBookmarks = false;
 
     [[nodiscard]] bool asksForSlides() const
     {
@@ -231,6 +235,10 @@ Result<RenderOptions> readOptions(const CliVerb &render, const RenderChoices &ch
         return usage(QStringLiteral("slides always show the stage in 16:9; leave out --%1, or add "
                                     "--at T for one picture")
                          .arg(QLatin1StringView(hasOtherView ? "view" : "size")));
+    options.hasOnlyBookmarks = render.isSet(choices.bookmarksOnly);
+    if (options.hasOnlyBookmarks && !options.asksForSlides())
+        return usage(QStringLiteral("--bookmarks-only is for slides; write to a .pdf file without "
+                                    "--at, or leave the option out"));
     if (render.isSet(choices.seed)) {
         const auto seed = render.seedIn(choices.seed);
         if (!seed)
@@ -247,6 +255,8 @@ struct Source {
     std::vector<Violation> violations;
     std::vector<ExportedBookmark> bookmarks = {};
     QString title = {};
+    /// The scenario with the seed of the options, if it is a saved run that lists its branches.
+    std::shared_ptr<const Script> savedRun = {};
 };
 
 /// Adds the title and the bookmarks that the window has stored in `folder`, outside the journal.
@@ -263,7 +273,7 @@ void addNotesOfFolder(const RunDirectory &folder, const Engine &engine, Source &
                               engine.place()};
     for (const ShownBookmark &one : bookmarksIn(course, branches, folder.bookmarks()))
         if (one.place)
-            source.bookmarks.push_back({one.place->point(), one.mark.caption});
+            source.bookmarks.push_back({one.place->point(), one.mark.caption, one.mark.entry});
 }
 
 Result<Source> playScenario(const RenderOptions &options)
@@ -276,10 +286,10 @@ Result<Source> playScenario(const RenderOptions &options)
             QStringLiteral("%1 has the line \"engine %2\", but render plays only the built-in "
                            "servers; render a trace of that run, or delete the line")
                 .arg(options.file, named));
-    RunSetup setup = script->setup;
     if (options.seed)
-        setup.seed = *options.seed;
-    PureEngine engine(std::move(setup));
+        script->setup.seed = *options.seed;
+    auto savedRun = script->branches.empty() ? nullptr : std::make_shared<const Script>(*script);
+    PureEngine engine(script->setup);
     engine.keepTimeline();
     if (const auto started = engine.start(); !started)
         return started.error();
@@ -290,12 +300,14 @@ Result<Source> playScenario(const RenderOptions &options)
         playScript(*std::move(script), engine, [&](const Statement &line) {
             if (const auto *bookmark = line.as<line::Bookmark>();
                 bookmark && (bookmark->isHere || !skipsFlags))
-                bookmarks.push_back({{engine.timeline().end() - 1, engine.now()}, bookmark->text});
+                bookmarks.push_back(
+                    {{engine.timeline().end() - 1, engine.now()}, bookmark->text, bookmark->entry});
         });
     if (!played)
         say(stderr, played.error().message);
-    Source source{engine.timeline(), exitCode(ending), engine.violations(), std::move(bookmarks),
-                  title};
+    Source source{
+        engine.timeline(),  exitCode(ending), engine.violations(), std::move(bookmarks), title,
+        std::move(savedRun)};
     if (!options.folder.isEmpty())
         addNotesOfFolder(RunDirectory(options.folder), engine, source);
     return source;
@@ -338,17 +350,46 @@ Result<Done> writeMermaid(const Timeline &timeline, Instant from, Instant to, co
     return Done{};
 }
 
-/// Writes the run and the time range of `film` as slides.
-Result<Done> writeDeck(const Film &film, const QString &title, const QString &file)
+/// Returns the slides' content without a time range. A folder and a saved run have all their told
+/// branches. Sets `source.code` if a part of another branch is left out.
+Result<Deck> deckOf(const RenderOptions &options, Source &source)
 {
-    if (film.to < film.from)
+    Deck deck{.branches = {{source.timeline, source.violations, source.bookmarks}},
+              .title = source.title,
+              .theme = options.film.theme,
+              .hasOnlyBookmarks = options.hasOnlyBookmarks,
+              .runFile = QFileInfo(options.file).fileName()};
+    Result<bool> isWhole = true;
+    if (!options.folder.isEmpty())
+        isWhole = takeBranchesOfFolder(RunDirectory(options.folder), options.seed, deck);
+    else if (source.savedRun)
+        isWhole = takeBranchesOfFile(source.savedRun, deck);
+    if (!isWhole)
+        return isWhole.error();
+    if (!*isWhole && source.code == 0)
+        source.code = exitCode(Ending::Failed);
+    return deck;
+}
+
+Result<Done> writeDeck(const RenderOptions &options, Source &source)
+{
+    auto whole = deckOf(options, source);
+    if (!whole)
+        return whole.error();
+    Deck &deck = *whole;
+    Instant end;
+    for (const Deck::Branch &branch : deck.branches)
+        end = std::max(end, branch.timeline.frontier());
+    deck.from = options.from.value_or(Instant{});
+    deck.to = options.to.value_or(end);
+    for (const auto &[option, at] : {std::pair("from", deck.from), std::pair("to", deck.to)})
+        if (auto error = notReached(option, at, end))
+            return *error;
+    if (deck.to < deck.from)
         return usage(QStringLiteral("--to is before --from; swap the two times"));
-    const Deck deck{{{film.timeline, film.violations, film.bookmarks}},
-                    title,
-                    film.theme,
-                    {},
-                    film.from,
-                    film.to};
+    if (deck.hasOnlyBookmarks && deck.bookmarkCount() == 0)
+        return usage(QStringLiteral("there is no bookmark in this time range; leave out "
+                                    "--bookmarks-only"));
     const std::vector<Slide> slides = slidesOf(deck);
     if (slides.empty())
         return usage(QStringLiteral("there is no step and no bookmark in this time range; choose a "
@@ -360,13 +401,13 @@ Result<Done> writeDeck(const Film &film, const QString &title, const QString &fi
                 .arg(Deck::kMostPages)
                 .arg(QString::fromStdString(inSeconds(slides[Deck::kMostPages - 1].point.at))));
     catchInterruption();
-    return writeSlides(deck, slides, file, [](int done, int all) {
+    return writeSlides(deck, slides, options.out, [](int done, int all) {
         showProgress("slides", static_cast<std::size_t>(done), static_cast<std::size_t>(all));
         return interruption() == 0;
     });
 }
 
-Result<Done> draw(const RenderOptions &options, Timeline timeline, const QString &title)
+Result<Done> draw(const RenderOptions &options, Timeline timeline)
 {
     const Instant end = timeline.frontier();
     if (options.at) {
@@ -397,8 +438,6 @@ Result<Done> draw(const RenderOptions &options, Timeline timeline, const QString
     film.timeline = std::move(timeline);
     if (isMermaidFile(options.out))
         return writeMermaid(film.timeline, film.from, film.to, options.out);
-    if (options.asksForSlides())
-        return writeDeck(film, title, options.out);
     const QString kind = QFileInfo(options.out).suffix().toLower();
     if (kind != u"gif" && !kind.isEmpty())
         return usage(QStringLiteral("an animation needs a .gif file or a folder for PNG frames, "
@@ -425,11 +464,11 @@ int runRender(const QStringList &arguments)
     auto source = isTraceFile(options->file) ? readTrace(*options) : playScenario(*options);
     if (!source)
         return fail(source.error());
-    options->film.violations = std::move(source->violations);
-    options->film.bookmarks = std::move(source->bookmarks);
-    if (const auto drawn = draw(*options, std::move(source->timeline), source->title); !drawn)
-        return fail(drawn.error());
-    return source->code;
+    options->film.violations = source->violations;
+    options->film.bookmarks = source->bookmarks;
+    const auto drawn = options->asksForSlides() ? writeDeck(*options, *source)
+                                                : draw(*options, std::move(source->timeline));
+    return drawn ? source->code : fail(drawn.error());
 }
 
 } // namespace flotilla

@@ -337,6 +337,7 @@ private:
         return given ? ended(What{*given}) : std::nullopt;
     }
     Reading readLook();
+    Reading readBookmark();
     Reading readSpeed();
     Reading readTry();
     Reading readAnswer();

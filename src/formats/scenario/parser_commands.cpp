@@ -116,8 +116,8 @@ const std::vector<Parser::Verb> &Parser::verbs()
          "look "
          "S1|S1-S2|log|terms|ledger|votes|entry.N[.TERM]|circle|clients|rules|rule.NAME|safety|"
          "luck"},
-        {"bookmark", &Parser::withOneText<line::Bookmark>, When::Always,
-         "put a flag on the timeline", "bookmark \"TEXT\""},
+        {"bookmark", &Parser::readBookmark, When::Always, "put a flag on the timeline",
+         "bookmark \"TEXT\" [look entry.N]"},
         {"speed", &Parser::readSpeed, When::Always,
          "set the window's speed, or fast-forward a lesson", "speed 1/50|max [\"CAPTION\"]"},
         {"ask", &Parser::readAsk, When::SetUp, "ask the reader for a prediction",

@@ -47,6 +47,26 @@ Parser::Reading Parser::readLook()
     return line::Look{what};
 }
 
+Parser::Reading Parser::readBookmark()
+{
+    const auto caption = takeText(QStringLiteral("a text"));
+    if (!caption)
+        return std::nullopt;
+    if (!skip(u"look"))
+        return ended(line::Bookmark{*caption});
+    const Word *target = take(QStringLiteral("an entry, such as entry.2,"));
+    if (!target)
+        return std::nullopt;
+    const QString prefix = QStringLiteral("entry.");
+    const uint index = target->raw.startsWith(prefix) ? target->raw.mid(prefix.size()).toUInt() : 0;
+    if (index == 0 || index > kMostIndex)
+        return complain(target->column,
+                        QStringLiteral("a bookmark cannot look at %1: write an entry such as "
+                                       "entry.2")
+                            .arg(told(target->raw)));
+    return ended(line::Bookmark{.text = *caption, .entry = Index{index}});
+}
+
 Parser::Reading Parser::readSpeed()
 {
     const Word *word = take(QStringLiteral("a speed, such as 1/50,"));

@@ -177,20 +177,12 @@ Duration timeTakenBy(const Action &action)
     return advance && advance->servers.empty() ? advance->by : Duration{};
 }
 
-/// A bookmark without an anchor is written before the actions of its time.
-std::multimap<RunPlace, std::string> bookmarkLines(const Engine &engine,
-                                                   const std::vector<RunBookmark> &bookmarks)
+std::string bookmarkLineOf(const RunBookmark &mark)
 {
-    ActionDigests digests(engine.recording(), engine.names());
-    std::multimap<RunPlace, std::string> lines;
-    for (const RunBookmark &mark : bookmarks) {
-        const std::string line = "bookmark " + quoted(mark.caption.toStdString());
-        if (mark.anchor && digests.hasPassed(mark, engine.place()))
-            lines.emplace(mark.place(), line + kBookmarkHere.data() + '\n');
-        else if (!mark.anchor && mark.at <= engine.now())
-            lines.emplace(firstPlaceAt(mark.at, engine.recording()), line + '\n');
-    }
-    return lines;
+    std::string line = "bookmark " + quoted(mark.caption.toStdString());
+    if (mark.entry != Index{})
+        line += " look entry." + std::to_string(mark.entry.value);
+    return line + (mark.anchor ? kBookmarkHere.data() : "") + '\n';
 }
 
 /// Returns where a recorded run is after one of its lines.
@@ -240,22 +232,42 @@ std::string beginningOf(const RunSetup &setup)
     return text + ledgerLines(setup) + clientLines(setup);
 }
 
+std::string courseLinesOf(const Recording &actions, const Names &names, const RunPlace &end,
+                          std::vector<RunBookmark> &bookmarks)
+{
+    ActionDigests digests(actions, names);
+    std::multimap<RunPlace, std::string> marks;
+    std::vector<RunBookmark> unreached;
+    for (const RunBookmark &mark : bookmarks) {
+        // A bookmark without an anchor is written before the actions of its time.
+        if (mark.anchor ? digests.hasPassed(mark, end) : mark.at <= end.at)
+            marks.emplace(mark.anchor ? mark.place() : firstPlaceAt(mark.at, actions),
+                          bookmarkLineOf(mark));
+        else
+            unreached.push_back(mark);
+    }
+    bookmarks = std::move(unreached);
+    std::string text;
+    RecordedLines lines;
+    auto next = marks.begin();
+    for (std::size_t done = 0; done <= actions.size(); ++done) {
+        for (; next != marks.end() && next->first.actions == done; ++next)
+            text += lines.passed(next->first.at, next->first.turnsFirst) + next->second;
+        if (done < actions.size())
+            text += lines.done(actions[done], names);
+    }
+    if (end.at > Instant{} || end.turnsFirst > 0)
+        text += lines.passed(end.at, end.turnsFirst);
+    return text;
+}
+
 QString recordingOf(const RunSetup &begun, const Engine &engine,
                     const std::vector<RunBookmark> &bookmarks)
 {
-    std::string text = beginningOf(begun);
-    RecordedLines lines;
-    const auto marks = bookmarkLines(engine, bookmarks);
-    auto next = marks.begin();
-    for (std::size_t done = 0; done <= engine.recording().size(); ++done) {
-        for (; next != marks.end() && next->first.actions == done; ++next)
-            text += lines.passed(next->first.at, next->first.turnsFirst) + next->second;
-        if (done < engine.recording().size())
-            text += lines.done(engine.recording()[done], engine.names());
-    }
-    if (engine.now() > Instant{} || engine.turnsAtThisInstant() > 0)
-        text += lines.passed(engine.now(), engine.turnsAtThisInstant());
-    return QString::fromStdString(text);
+    std::vector<RunBookmark> unwritten = bookmarks;
+    return QString::fromStdString(
+        beginningOf(begun)
+        + courseLinesOf(engine.recording(), engine.names(), engine.place(), unwritten));
 }
 
 bool isLineOfRecord(const Statement &statement)
@@ -263,6 +275,27 @@ bool isLineOfRecord(const Statement &statement)
     const auto *action = statement.as<line::Do>();
     return action ? !action->leader
                   : statement.is<line::SetUp, line::At, line::Step, line::Bookmark>();
+}
+
+bool isLineOfEditedRecord(const Statement &statement)
+{
+    return isLineOfRecord(statement)
+           || statement
+                  .is<line::Title, line::Do, line::Run, line::RunUntil, line::Expect, line::Mark>();
+}
+
+bool canBePlayedWhole(const Script &script)
+{
+    if (!script.branches.empty())
+        return std::ranges::all_of(script.statements, isLineOfEditedRecord);
+    const auto moves = [](const Statement &one) {
+        const auto *at = one.as<line::At>();
+        return at ? at->instant > Instant{}
+                  : one.is<line::Do, line::Step, line::Run, line::RunUntil>();
+    };
+    return std::ranges::all_of(script.statements,
+                               script.hasRecordHeading ? isLineOfEditedRecord : isLineOfRecord)
+           && std::ranges::any_of(script.statements, moves);
 }
 
 Result<RunRecord> recordOf(const Script &recording)

@@ -30,6 +30,11 @@ private:
     std::uint64_t m_turnsTold = 0; ///< of that instant, since the last action
 };
 
+/// Returns the lines that follow the set-up: `actions` and the bookmarks among them, up to `end`.
+/// Removes the written bookmarks from `bookmarks`, which keeps those of other branches.
+[[nodiscard]] std::string courseLinesOf(const Recording &actions, const Names &names,
+                                        const RunPlace &end, std::vector<RunBookmark> &bookmarks);
+
 /// A run as a scenario: how it began, and everything that was done, each action at its place among
 /// the events. Playing it gives the same trace.
 ///
@@ -51,6 +56,13 @@ struct RunRecord {
 
 /// True for the kinds of lines that recordingOf() writes.
 [[nodiscard]] bool isLineOfRecord(const Statement &statement);
+/// True for those lines, and for the lines that users may add to a saved run. None of them waits
+/// for a reader.
+[[nodiscard]] bool isLineOfEditedRecord(const Statement &statement);
+/// True if `script` can be played to its end before it is shown. It must have other branches, an
+/// action, or a line that advances the time. Its lines must be those of isLineOfRecord(); a saved
+/// run may have those of isLineOfEditedRecord().
+[[nodiscard]] bool canBePlayedWhole(const Script &script);
 
 /// What a recording tells of its run. Refused: a scenario that is none, since it waits for something, or
 /// looks whether something holds.

@@ -36,6 +36,7 @@ struct RunBookmark {
     /// If true, the bookmark is just a flag on the timeline: it has no caption on the stage and no
     /// list row, and playback does not stop at it.
     bool isOnlyFlag = false;
+    Index entry = {}; ///< The entry whose majorities the stage shows at the bookmark; 0 for none.
 
     /// Returns the bookmark's position in the run. `anchor` must be set.
     [[nodiscard]] RunPlace place() const { return {anchor->actions, at, anchor->turnsFirst}; }

@@ -174,6 +174,7 @@ struct Bookmark {
     QString text;
     bool isHere =
         false; ///< it belongs to the place at which the run reaches it, and not only to its time
+    Index entry = {}; ///< The entry of `look entry.N`; 0 if the line lacks these words.
 };
 struct Speed {
     double speed = 0;     ///< virtual time a wall-clock time; infinity: as fast as it can
@@ -246,6 +247,18 @@ struct Statement {
     }
 };
 
+/// One of several branches in a saved run; see saved_branches.h.
+struct SavedBranch {
+    int number = 0; ///< As in the file, where it need not be unique.
+    int parent = 0; ///< The number of the parent branch; 0 if the file names none.
+    QString name = {};
+    /// True for the branch whose lines are Script::statements. Its own `statements` are empty.
+    bool isCurrent = false;
+    std::vector<Statement> statements = {};
+    /// The reason why the branch cannot be played, with the number of the line; "" if it can.
+    QString problem = {};
+};
+
 /// A whole file, read and found good.
 struct Script {
     QString fileName;
@@ -261,6 +274,8 @@ struct Script {
     /// True if the file has comments other than those that Flotilla writes into a saved run.
     bool hasOwnComments = false;
     bool marksMoves = false; ///< it is a result of `shortest`, with a bookmark for each move
+    /// The branches of a saved run, of which exactly one is current. Empty if the file lists none.
+    std::vector<SavedBranch> branches = {};
 
     /// Returns the text of the last non-empty `title` line, or "" if there is no such line.
     [[nodiscard]] QString title() const

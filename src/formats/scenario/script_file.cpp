@@ -2,6 +2,8 @@
 #include "formats/input/input_file.h"
 #include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
+#include "formats/scenario/recording.h"
+#include "formats/scenario/saved_branches.h"
 
 #include <QDir>
 #include <QFile>
@@ -28,11 +30,12 @@ act::CreateServer *creationIn(Statement &statement)
 }
 
 /// True if `line` has a comment. The comments that Flotilla itself writes into a saved run do not
-/// count: its first line, kBookmarkHere after a bookmark, and kServerToBeAdded after `create`.
+/// count: its headings, kBookmarkHere after a bookmark, and kServerToBeAdded after `create`.
 bool hasUserComment(const QString &line, std::optional<Statement> &statement)
 {
     if (!statement)
-        return !line.isEmpty() && line != kRecordHeading && line != kOldRecordHeading;
+        return !line.isEmpty() && line != kRecordHeading && line != kOldRecordHeading
+               && line != kBranchesHeading;
     const bool hasMarker = (statement->is<line::Bookmark>() && line.endsWith(kBookmarkHere))
                            || (creationIn(*statement) && line.endsWith(kServerToBeAdded));
     return line.count(u'#') > statement->text.count(u'#') + (hasMarker ? 1 : 0);
@@ -78,6 +81,76 @@ void anchorBookmarksNearActions(std::vector<Statement> &lines)
     }
 }
 
+/// Parses one line of `script`, with the markers in its comment. Notes a comment of the user's.
+Result<std::optional<Statement>> readScriptLine(Parser &parser, const QString &text, int number,
+                                                Script &script)
+{
+    auto statement = parser.read(text, number);
+    if (!statement)
+        return statement;
+    const QString line = text.trimmed();
+    script.hasOwnComments = script.hasOwnComments || hasUserComment(line, *statement);
+    if (!*statement)
+        return statement;
+    if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
+        bookmark->isHere = hasHereMarker(line.mid((*statement)->text.size()));
+    if (act::CreateServer *create = creationIn(**statement))
+        create->isToBeAdded = line.endsWith(kServerToBeAdded);
+    return statement;
+}
+
+/// A line of a file with its number. The text lacks kBranchLineMark.
+using MarkedLine = std::pair<QString, int>;
+
+/// Adds `line` to `branch`. Returns why that is impossible, or "".
+QString addLineToBranch(Parser &parser, const MarkedLine &line, SavedBranch &branch, Script &script)
+{
+    auto statement = readScriptLine(parser, line.first, line.second, script);
+    if (!statement) // The message begins with FILE:LINE:COLUMN.
+        return QString::fromStdString(statement.error().message)
+            .mid(script.fileName.size())
+            .section(QStringLiteral(": "), 1);
+    if (!*statement)
+        return {};
+    if (!isLineOfEditedRecord(**statement) || (*statement)->is<line::SetUp, line::Title>())
+        return QStringLiteral("only the current branch can have %1: remove that line")
+            .arg(told((*statement)->text));
+    branch.statements.push_back(std::move(**statement));
+    return {};
+}
+
+/// Fills Script::branches from `lines`, of which the first begins a branch. `afterSetUp` has read
+/// the set-up of `script`. A wrong line spoils only its own branch.
+void readBranches(const std::vector<MarkedLine> &lines, const Parser &afterSetUp, Script &script)
+{
+    std::vector<SavedBranch> &branches = script.branches;
+    Parser parser = afterSetUp;
+    bool hasCurrent = false;
+    for (const MarkedLine &line : lines) {
+        const QString place = QStringLiteral("line %1: ").arg(line.second);
+        if (auto begun = branchBegunBy(line.first, line.second)) {
+            // A copy of the current branch's line begins an ordinary branch.
+            begun->isCurrent = begun->isCurrent && !std::exchange(hasCurrent, true);
+            if (begun->isCurrent && !begun->problem.isEmpty())
+                branches.push_back({.problem = std::exchange(begun->problem, {})});
+            branches.push_back(*std::move(begun));
+            parser = afterSetUp;
+        } else if (branches.back().isCurrent && !line.first.trimmed().isEmpty()) {
+            branches.push_back({.problem = place
+                                           + QStringLiteral("the current branch has the lines "
+                                                            "without %1: remove that mark")
+                                                 .arg(kBranchLineMark)});
+        } else if (SavedBranch &branch = branches.back(); branch.problem.isEmpty()) {
+            if (const QString why = addLineToBranch(parser, line, branch, script); !why.isEmpty())
+                branch.problem = place + why;
+        }
+    }
+    if (!hasCurrent)
+        branches.insert(branches.begin(), {.isCurrent = true});
+    for (SavedBranch &branch : branches)
+        anchorBookmarksNearActions(branch.statements);
+}
+
 /// Parses `text`, the UTF-8 content of the file `fileName`, line by line.
 Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
                                 const ScenarioLimits &limits, Parser &parser)
@@ -85,6 +158,9 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
     Script script;
     script.fileName = fileName;
     bool isInHead = true;
+    Parser setUpParser = parser;
+    QStringList setUpLines;
+    std::vector<MarkedLine> branchLines;
     const char lineEnd = detectLineEndingChar(text);
     int number = 0;
     for (qsizetype start = 0; start < text.size();) {
@@ -99,19 +175,23 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
             raw.chop(1);
         start = end + 1;
         const QString line = QString::fromUtf8(raw);
-        auto statement = parser.read(line, number);
+        // Up to the first `branch`, a line with the mark is an ordinary comment.
+        if (const QStringView bare = QStringView(line).trimmed(); bare.startsWith(kBranchLineMark))
+            if (QString rest = bare.mid(kBranchLineMark.size()).toString();
+                !branchLines.empty() || branchBegunBy(rest, number)) {
+                branchLines.emplace_back(std::move(rest), number);
+                continue;
+            }
+        auto statement = readScriptLine(parser, line, number, script);
         if (!statement)
             return statement.error();
+        if (!parser.hasBegun())
+            setUpLines << line;
         if (isInHead && line.trimmed().startsWith(kFoundByExplore))
             script.isOfExplore = true;
-        script.hasOwnComments = script.hasOwnComments || hasUserComment(line.trimmed(), *statement);
         if (!*statement)
             continue;
         isInHead = isInHead && !(*statement)->is<line::SetUp>();
-        if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
-            bookmark->isHere = hasHereMarker(line.trimmed().mid((*statement)->text.size()));
-        if (act::CreateServer *create = creationIn(**statement))
-            create->isToBeAdded = line.trimmed().endsWith(kServerToBeAdded);
         if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
             script.engine = *engine;
         else
@@ -122,6 +202,12 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
     parser.describeSetUpIn(script);
     anchorBookmarksNearActions(script.statements);
     script.marksMoves = isOutputOfShortest(script, text);
+    if (branchLines.empty())
+        return script;
+    for (const QString &line : std::as_const(setUpLines))
+        (void)setUpParser.read(line, 0);
+    setUpParser.endSetUp();
+    readBranches(branchLines, setUpParser, script);
     return script;
 }
 

@@ -299,24 +299,6 @@ QString speedWords(double speed)
     return QStringLiteral("%1 ×").arg(std::llround(speed));
 }
 
-QString branchTitle(const BranchFacts &branch)
-{
-    if (!branch.name.isEmpty())
-        return branch.name;
-    if (branch.parent == 0)
-        return Phrases::tr("original run");
-    if (branch.causeReplacement && branch.causeReplacement->isEmpty())
-        return Phrases::tr("branch from %1").arg(clockText(branch.parting));
-    const QString cause = actionWords(branch.causeReplacement.value_or(branch.cause));
-    return branch.isUndo ? Phrases::tr("without “%1”").arg(cause) : cause;
-}
-
-QString briefBranchTitle(const BranchFacts &branch)
-{
-    constexpr std::size_t kMost = 32;
-    return QString::fromStdString(shortenedText(branchTitle(branch).toStdString(), kMost));
-}
-
 QString bookmarkWords(const QString &caption)
 {
     return Phrases::tr("Bookmark: %1").arg(caption.simplified());

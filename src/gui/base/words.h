@@ -2,7 +2,6 @@
 
 #include "model/view.h"
 #include "picture/text.h"
-#include "servers/data_folder/branches.h"
 
 #include <QString>
 
@@ -36,10 +35,6 @@ struct Phrases {
 [[nodiscard]] QString inspectClient(const ClusterView &view, const ClientView &client);
 /// What has become of a client's last command: "sent to S2", "redirected to S3", "committed at 4".
 [[nodiscard]] QString outcomeWords(const ClusterView &view, const ClientView &client);
-/// What a branch is called: its name, or what it began with.
-[[nodiscard]] QString branchTitle(const BranchFacts &branch);
-/// As branchTitle(), short enough for a sentence or a menu.
-[[nodiscard]] QString briefBranchTitle(const BranchFacts &branch);
 [[nodiscard]] QString bookmarkWords(const QString &caption);
 /// Returns "A leader after 187 ms: was that luck?" or the like.
 [[nodiscard]] QString luckQuestion(const Wait &wait);

@@ -5,6 +5,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/run_loader.h"
 #include "gui/widgets/speech.h"
+#include "picture/audience.h"
 #include "sim/situation/start_check.h"
 
 #include <algorithm>
@@ -67,11 +68,14 @@ QString paceNoteOf(const Snapshot &snapshot)
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 
-/// Returns the captions of the bookmarks to show now, or "" if there are none. In a pause, these
-/// are the bookmarks at the shown position. While Play goes through the story's steps, they are the
-/// bookmarks that it has just passed in the current step. None are shown during a single Step.
-QString bookmarkNoteOf(const Snapshot &snapshot)
+/// Returns what the bookmarks add to the headline now. In a pause, these are the bookmarks at the
+/// shown position, unless a talk has a page there. While Play goes through the story's steps, they
+/// are the bookmarks that it has just passed in the current step. None are shown during a Step.
+PresentedPage bookmarkPageOf(const Snapshot &snapshot)
 {
+    if (snapshot.page)
+        return *snapshot.page;
+    PresentedPage page;
     QStringList captions;
     for (const ShownBookmark &bookmark : snapshot.bookmarks) {
         const BranchPoint here{snapshot.moment(), snapshot.view->now};
@@ -79,10 +83,13 @@ QString bookmarkNoteOf(const Snapshot &snapshot)
                                   && !(here < bookmark.place->point())
                                   && bookmark.place->steps == snapshot.news.steps
                                   && here.at - bookmark.place->at < kStepStaysOpenFor;
-        if (snapshot.playing ? isJustPassed : bookmark.isAt(here))
+        if (snapshot.playing ? isJustPassed : bookmark.isAt(here)) {
             captions << bookmark.mark.caption.simplified();
+            page.entry = std::max(page.entry, bookmark.mark.entry);
+        }
     }
-    return captions.join(u" · ");
+    page.bookmark = captions.join(u" · ");
+    return page;
 }
 
 } // namespace
@@ -122,10 +129,12 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
         snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
+    const PresentedPage page = bookmarkPageOf(snapshot);
     News news = snapshot.news;
     // Normally the headline keeps reporting a violation. Once a lesson has moved on from a page
     // after the violation, let the news take over the headline again.
-    news.precedesViolation = news.precedesViolation || hasPageAfterViolation(snapshot);
+    news.precedesViolation =
+        news.precedesViolation || page.hidesViolation || hasPageAfterViolation(snapshot);
     if (!isPausedAtPage)
         m_baseHeadline = withNews(std::move(m_baseHeadline), news);
     if (news.hasMouseHint) {
@@ -137,7 +146,7 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     m_isQuestionPinned = !m_predictionQuestion.isEmpty() && snapshot.lesson && snapshot.playing
                          && snapshot.news.title.empty();
     QString pace = paceNoteOf(snapshot);
-    const QString bookmark = bookmarkNoteOf(snapshot);
+    const QString &bookmark = page.bookmark;
     if (std::exchange(m_lastNews, news) != news)
         m_bookmarkCaptionAtUndo = news.isUndo ? bookmark : QString();
     if (!bookmark.isEmpty()) {
@@ -148,6 +157,11 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
             m_baseHeadline.flag = Headline::Flag::PaceNote;
         }
     }
+    if (!page.ending.isEmpty())
+        m_baseHeadline = withOtherEnding(std::move(m_baseHeadline), page.ending);
+    if (!snapshot.playing && page.entry != Index{})
+        m_baseHeadline =
+            withLookAt(std::move(m_baseHeadline), snapshot.timeline, snapshot.moment(), page.entry);
     m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendButtonHint(*m_canvas));
     // While time waits for the user to choose, for example in a menu, the step may be incomplete.
@@ -187,6 +201,11 @@ Headline Narrator::headlineForExport() const
     if (!m_mouseHint.empty() && place != std::string::npos)
         headline.detail.replace(place, m_mouseHint.size(), m_detailBehindHint);
     return headline;
+}
+
+std::vector<Index> Narrator::entriesOfBookmark() const
+{
+    return entriesLookedAt(m_baseHeadline);
 }
 
 void Narrator::updateHeadline()

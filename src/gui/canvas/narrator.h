@@ -36,6 +36,8 @@ public:
     void setQuestion(const QString &question);
     /// Returns the canvas's headline, without a hint on what to do with the mouse.
     [[nodiscard]] Headline headlineForExport() const;
+    /// Returns the entries whose majorities a bookmark shows in this frame.
+    [[nodiscard]] std::vector<Index> entriesOfBookmark() const;
 
 private:
     void updateHeadline();

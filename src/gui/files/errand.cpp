@@ -16,9 +16,9 @@ constexpr int kPatienceMillis = 500;
 
 } // namespace
 
-QObject *runErrand(QWidget *window, const QString &words,
-                   std::function<Result<Done>(const ErrandGoesOn &)> work,
-                   std::function<void(const Result<Done> &)> then)
+QFutureWatcherBase *runErrand(QWidget *window, const QString &words,
+                              std::function<Result<Done>(const ErrandGoesOn &)> work,
+                              std::function<void(const Result<Done> &)> then)
 {
     auto running = inBackground<Result<Done>>([work = std::move(work)](auto &promise) {
         promise.setProgressRange(0, kSteps);

@@ -6,7 +6,7 @@
 
 #include <functional>
 
-class QObject;
+class QFutureWatcherBase;
 class QWidget;
 
 namespace flotilla {
@@ -18,8 +18,8 @@ using ErrandGoesOn = std::function<bool(double)>;
 /// than half a second shows how far it is, and can be cancelled.
 /// then: on this thread, unless it was cancelled or the window has gone; by then all the work is done.
 /// Returns an object that exists until the work has ended, also after Cancel.
-QObject *runErrand(QWidget *window, const QString &words,
-                   std::function<Result<Done>(const ErrandGoesOn &)> work,
-                   std::function<void(const Result<Done> &)> then);
+QFutureWatcherBase *runErrand(QWidget *window, const QString &words,
+                              std::function<Result<Done>(const ErrandGoesOn &)> work,
+                              std::function<void(const Result<Done> &)> then);
 
 } // namespace flotilla

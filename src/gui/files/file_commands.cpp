@@ -14,6 +14,7 @@
 #include "gui/files/saved_run_file.h"
 #include "gui/files/test_list.h"
 #include "gui/input/commands.h"
+#include "gui/time/branch_words.h"
 #include "practice/assignment.h"
 #include "session/backend/backend_request.h"
 #include "session/backend/trace_file.h"
@@ -25,6 +26,7 @@
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QUrl>
@@ -265,7 +267,8 @@ void FileCommands::openTrace(const QString &file)
 /// Only a run can be lived again.
 void FileCommands::saveRun()
 {
-    m_unsavedParts = m_opener->unsavedParts();
+    m_remarkOnTrace = m_opener->unsavedParts();
+    m_remarkOnScenario = savedPartsWords(m_session->shown());
     if (m_isTrace)
         Q_EMIT told(MessageBar::Tone::Problem,
                     tr("A trace contains events but no actions, so it cannot be saved as a "
@@ -305,8 +308,37 @@ void FileCommands::watchUnsavedActions()
     });
 }
 
+bool FileCommands::mayEndExports()
+{
+    const auto running =
+        std::find_if(m_exportErrands.begin(), m_exportErrands.end(), [](const auto &errand) {
+            return errand && !errand->isCanceled() && !errand->isFinished();
+        });
+    if (running == m_exportErrands.end())
+        return true;
+    auto *box = new QMessageBox(
+        QMessageBox::Question, tr("An export is under way"),
+        tr("%1 is still being written. If you close the window now, the export is cancelled.")
+            .arg(QDir::toNativeSeparators(running.key())),
+        QMessageBox::NoButton, m_window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    const QAbstractButton *close = box->addButton(tr("Close anyway"), QMessageBox::DestructiveRole);
+    box->setDefaultButton(box->addButton(tr("Keep writing"), QMessageBox::RejectRole));
+    connect(running.value(), &QObject::destroyed, box, &QWidget::close);
+    connect(close, &QAbstractButton::clicked, this, [this, errand = running.value()] {
+        if (errand)
+            errand->cancel();
+        m_window->close();
+    });
+    box->open();
+    return false;
+}
+
 bool FileCommands::mayClose()
 {
+    if (!mayEndExports())
+        return false;
     const bool needsTrace =
         m_hasUnsavedActions && !m_opener->isOpening() && needsTraceToBeKept(m_session->live());
     UnstoredWork &unstored = m_opener->unstoredWork();
@@ -371,7 +403,7 @@ void FileCommands::drop(const QMimeData *mime)
                 .arg(files.size()));
 }
 
-void FileCommands::saveRecording(const RunRecord &run)
+void FileCommands::saveRecording(const RunRecord &run, const QString &branchLines)
 {
     m_chooser->chooseToSave(
         {tr("Save the run"),
@@ -381,18 +413,18 @@ void FileCommands::saveRecording(const RunRecord &run)
          m_savedName.isEmpty() ? folder() : QFileInfo(m_savedName).path(),
          m_savedName.isEmpty() ? proposed(QStringLiteral("flotilla"))
                                : QFileInfo(m_savedName).fileName()},
-        [this, run](const QString &file, int) {
+        [this, run, branchLines](const QString &file, int) {
             if (file.endsWith(QStringLiteral(".ndjson"), Qt::CaseInsensitive))
                 saveTrace(file, run);
             else
-                save(file, run.scenario);
+                save(file, run.scenario + branchLines);
         },
         [this] { m_closing = Closing::No; });
 }
 
 void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 {
-    runErrand(
+    m_exportErrands[name] = runErrand(
         m_window, tr("Writing %1").arg(QDir::toNativeSeparators(name)),
         [run, name](const ErrandGoesOn &goOn) { return writeTrace(run, name, goOn); },
         [this, name](const Result<Done> &done) {
@@ -410,11 +442,12 @@ void FileCommands::save(const QString &name, const QString &scenario)
     if (!copy)
         return tellFailure(copy.error());
     if (!copy->isEmpty())
-        m_unsavedParts += u'\n'
-                          + tr("The earlier file had text that the new one lacks. It is kept as %1.")
-                                .arg(QFileInfo(*copy).dir() == QFileInfo(name).dir()
-                                         ? QFileInfo(*copy).fileName()
-                                         : QDir::toNativeSeparators(*copy));
+        m_remarkOnScenario +=
+            u'\n'
+            + tr("The earlier file had text that the new one lacks. It is kept as %1.")
+                  .arg(QFileInfo(*copy).dir() == QFileInfo(name).dir()
+                           ? QFileInfo(*copy).fileName()
+                           : QDir::toNativeSeparators(*copy));
     m_savedName = name;
     endSaving(name);
 }
@@ -422,10 +455,11 @@ void FileCommands::save(const QString &name, const QString &scenario)
 void FileCommands::endSaving(const QString &file)
 {
     m_recent->note(file);
-    const bool lacksBookmarks = (!m_repeats || file.endsWith(u".ndjson", Qt::CaseInsensitive))
-                                && !m_session->shown().bookmarks.isEmpty();
-    tellSaved(file, lacksBookmarks ? m_unsavedParts + u' ' + tr("A trace has no bookmarks.")
-                                   : m_unsavedParts);
+    const bool isTrace = !m_repeats || file.endsWith(u".ndjson", Qt::CaseInsensitive);
+    QString remark = isTrace ? m_remarkOnTrace : m_remarkOnScenario;
+    if (isTrace && !m_session->shown().bookmarks.isEmpty())
+        remark += u' ' + tr("A trace has no bookmarks.");
+    tellSaved(file, remark);
     if (m_closing != Closing::WhenSaved)
         return;
     m_closing = Closing::Yes;
@@ -499,7 +533,8 @@ Film FileCommands::wholeFilm() const
     film.violations = m_violations;
     for (const ShownBookmark &bookmark : m_shownBookmarks)
         if (bookmark.place)
-            film.bookmarks.push_back({bookmark.place->point(), bookmark.mark.caption});
+            film.bookmarks.push_back(
+                {bookmark.place->point(), bookmark.mark.caption, bookmark.mark.entry});
     film.theme = picture.theme;
     film.size = picture.size;
     film.wishes = picture.wishes;
@@ -578,6 +613,11 @@ void FileCommands::writeExport(const QString &name, const ExportWriter &write, c
         });
 }
 
+QString FileCommands::runFile() const
+{
+    return m_savedName.isEmpty() ? m_opener->title() : QFileInfo(m_savedName).fileName();
+}
+
 QString FileCommands::folder()
 {
     return QSettings().value(kLastFolderKey, QDir::homePath()).toString();
@@ -585,7 +625,7 @@ QString FileCommands::folder()
 
 QString FileCommands::proposed(const QString &suffix) const
 {
-    QString title = m_opener->title();
+    QString title = m_opener->hasOwnTitle() ? m_opener->title() : runFile();
     for (const QString &kind : {QStringLiteral(".flotilla"), QStringLiteral(".ndjson")})
         if (title.endsWith(kind, Qt::CaseInsensitive))
             title.chop(kind.size());

@@ -7,6 +7,7 @@
 #include "practice/assignment.h"
 #include "session/session_link.h"
 
+#include <QFutureWatcher>
 #include <QHash>
 #include <QObject>
 #include <QPointer>
@@ -37,10 +38,13 @@ public:
                  std::function<Picture()> picture, QMainWindow *window);
 
     void showSnapshot(const Snapshot &snapshot);
-    /// Asks where to, and writes the run there.
-    void saveRecording(const RunRecord &run);
+    /// Asks where to, and writes the run there. A scenario ends with `branchLines`, the result of
+    /// savedBranchLinesOf().
+    void saveRecording(const RunRecord &run, const QString &branchLines);
     /// The run has been saved there.
     void endSaving(const QString &file);
+    /// Returns the name of the file to which the run was last saved, or else the run's title.
+    [[nodiscard]] QString runFile() const;
     /// Returns true for files and for links to Flotilla.
     [[nodiscard]] static bool canDrop(const QMimeData *mime);
     /// Returns the folder of the file that was opened or saved last.
@@ -95,6 +99,8 @@ private:
     void tellFailure(const Error &error);
     void tellSaved(const QString &file, const QString &lacks = {});
     void watchUnsavedActions();
+    /// Returns true if no file is being written. Otherwise asks whether to close the window anyway.
+    [[nodiscard]] bool mayEndExports();
 
     SessionLink *m_session;
     Commands *m_commands;
@@ -106,7 +112,7 @@ private:
     QMainWindow *m_window;
     QPointer<FilmDialog> m_filmDialog; ///< while it is open
     /// The errand of each export by its file's name; null once the export has ended.
-    QHash<QString, QPointer<QObject>> m_exportErrands;
+    QHash<QString, QPointer<QFutureWatcherBase>> m_exportErrands;
     Timeline m_timeline;
     std::vector<Violation> m_violations;
     ShownBookmarks m_shownBookmarks;
@@ -116,7 +122,9 @@ private:
     bool m_repeats = true;            ///< as in Capabilities
     /// The path to which "Save run" last saved this run as a scenario; "" before the first save.
     QString m_savedName;
-    QString m_unsavedParts;           ///< of the run that is being saved
+    /// What the notice about the run that is being saved adds, for a trace and for a scenario.
+    QString m_remarkOnTrace;
+    QString m_remarkOnScenario;
     bool m_hasUnsavedActions = false; ///< of the user, in a run that only a trace can keep
     /// AfterRetry: the failed writes have just been tried again, so mayClose() may ask.
     enum class Closing { No, AfterRetry, WhenSaved, Yes };

@@ -2,6 +2,8 @@
 
 #include "gui/base/words.h"
 #include "model/time_text.h"
+#include "session/branch_course.h"
+#include "session/branch_title.h"
 #include "session/snapshot.h"
 
 #include <QCoreApplication>
@@ -52,7 +54,8 @@ QString failedLinesWords(const ScriptPlayOutcome &lines)
     for (const ScriptPlayOutcome::Failure &failure : lines.failures) {
         const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
             return failure.kind != ScriptPlayOutcome::Failure::Kind::TimedOut
-                   && earlier->kind == failure.kind && earlier->why == failure.why;
+                   && earlier->kind == failure.kind && earlier->why == failure.why
+                   && earlier->branch == failure.branch;
         });
         const qsizetype place = same - reasons.begin();
         if (place == reasons.size() && place < kMostReasons)
@@ -60,8 +63,13 @@ QString failedLinesWords(const ScriptPlayOutcome &lines)
         numbers[place] << QString::number(failure.line);
     }
     QStringList words;
-    for (qsizetype i = 0; i < reasons.size(); ++i)
-        words << lineFailureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
+    for (qsizetype i = 0; i < reasons.size(); ++i) {
+        const QString sentence =
+            lineFailureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
+        words << (reasons[i]->branch.isEmpty()
+                      ? sentence
+                      : OpeningWords::tr("Branch %1: %2").arg(reasons[i]->branch, sentence));
+    }
     if (!numbers.last().isEmpty())
         words << OpeningWords::tr("Further lines that have failed or are left out: %1.")
                      .arg(listed(numbers.last()));
@@ -70,25 +78,53 @@ QString failedLinesWords(const ScriptPlayOutcome &lines)
     return words.join(u' ');
 }
 
-RunNotice noticeOfFailures(const ScriptPlayOutcome &lines)
+/// Returns sentences that name the branches that cannot be played. Only the first get their reason.
+QString lostBranchesWords(const ScriptPlayOutcome &lines)
 {
-    const bool isProblem = !lines.failures.empty() && !lines.isExploreFinding;
-    return {isProblem ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
-            failedLinesWords(lines)};
+    constexpr qsizetype kMostReasons = 3;
+    QStringList words;
+    QStringList further;
+    for (const auto &[branch, why] : lines.lostBranches) {
+        if (words.size() == kMostReasons)
+            further << branch;
+        else if (branch.isEmpty())
+            words << OpeningWords::tr("A marked line is left out (%1).").arg(why);
+        else
+            words << OpeningWords::tr("Branch %1 is left out (%2).").arg(branch, why);
+    }
+    further.removeAll(QString());
+    if (!further.isEmpty())
+        words
+            << OpeningWords::tr("Further branches that are left out: %1.").arg(further.join(u", "));
+    return words.join(u' ');
 }
 
-/// True if the opening notice should have the button "First bookmark". For that, the run must have
-/// bookmarks, be played in advance, and open at its `end`.
-bool offersFirstBookmark(const LoadedRun &run, Instant end)
+RunNotice noticeOfFailures(const ScriptPlayOutcome &lines)
 {
-    return run.plan.isWhole() && !run.plan.start && run.plan.look.value_or(end) >= end
-           && !run.bookmarks.empty();
+    const bool isProblem =
+        (!lines.failures.empty() && !lines.isExploreFinding) || !lines.lostBranches.empty();
+    return {isProblem ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
+            (lostBranchesWords(lines) + u' ' + failedLinesWords(lines)).trimmed()};
+}
+
+/// True if the opening notice should have the button "First bookmark". For that, the run must be
+/// played in advance, and open at the end of a branch that has bookmarks.
+bool offersFirstBookmark(const LoadedRun &run, const Snapshot &opened)
+{
+    const OpeningPlan &plan = run.plan;
+    return plan.isWhole() && !plan.start && opened.view && opened.branches
+           && plan.look.value_or(opened.view->now) >= opened.view->now
+           && !bookmarksIn(courseOf(opened, opened.branches->current), *opened.branches,
+                           run.bookmarks)
+                   .isEmpty();
 }
 
 /// Returns a notice that says which time the first frame shows, or an empty notice if that needs no
-/// explanation. `now` is the time of the live run.
-RunNotice noticeOfShownTime(const LoadedRun &run, Instant now, const OpeningOffers &offers)
+/// explanation.
+RunNotice noticeOfShownTime(const LoadedRun &run, const Snapshot &opened,
+                            const OpeningOffers &offers)
 {
+    const Instant now = opened.view ? opened.view->now : Instant{};
     const OpeningPlan &plan = run.plan;
     if (plan.offeredEndTime || (plan.start && now > Instant{}))
         return {MessageBar::Tone::Offer,
@@ -97,9 +133,15 @@ RunNotice noticeOfShownTime(const LoadedRun &run, Instant now, const OpeningOffe
                 OpeningWords::tr("Go to its end"), offers.goToEnd};
     if (!plan.isWhole() || plan.start)
         return {};
-    const QString text = OpeningWords::tr("The run is open at %1. The timeline has all of it.")
-                             .arg(clockText(std::min(plan.look.value_or(now), now)));
-    if (offersFirstBookmark(run, now))
+    const QString time = clockText(std::min(plan.look.value_or(now), now));
+    const BranchesPtr &branches = opened.branches;
+    const QString text =
+        branches && branches->all.size() > 1
+            ? OpeningWords::tr("The run is open at %1, in “%2”. It has %3 branches.")
+                  .arg(time, briefBranchTitle(*branches->find(branches->current)),
+                       QString::number(branches->all.size()))
+            : OpeningWords::tr("The run is open at %1. The timeline has all of it.").arg(time);
+    if (offersFirstBookmark(run, opened))
         return {MessageBar::Tone::Offer, text, OpeningWords::tr("First bookmark"),
                 offers.showFirstBookmark};
     return {MessageBar::Tone::Note, text};
@@ -132,15 +174,15 @@ OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
     const RunNotice &remark = run.notice;
     const RunNotice failures =
         plan.isWhole() && opened.playedLines ? noticeOfFailures(*opened.playedLines) : RunNotice();
-    RunNotice position = noticeOfShownTime(run, now, offers);
+    RunNotice position = noticeOfShownTime(run, opened, offers);
     const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
     if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
         position.text.clear(); // Let the notice start with the warning in `remark`.
     const RunNotice previous = remark.action ? RunNotice() : offers.previous;
     return {joinedNotice(tone, {failures, position, remark, previous}),
             position.action ? previous.actionText : QString(),
-            offersFirstBookmark(run, now) ? std::optional(BranchPoint{opened.moment(), now})
-                                          : plan.start,
+            offersFirstBookmark(run, opened) ? std::optional(BranchPoint{opened.moment(), now})
+                                             : plan.start,
             joinedNotice(MessageBar::Tone::Note, {failures, remark, previous})};
 }
 

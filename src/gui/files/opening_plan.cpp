@@ -3,32 +3,9 @@
 #include "formats/scenario/recording.h"
 #include "formats/scenario/script.h"
 
-#include <algorithm>
-
 namespace flotilla {
 
 namespace {
-
-/// True if the scenario can be played to its end before the first frame. There are two conditions.
-/// At least one line performs an action or advances the time. And all lines are of the kinds that
-/// the command "Save run" writes. If the file has the heading of a saved run, a few more kinds are
-/// allowed; none of them waits for the user.
-bool canBePlayedWhole(const Script &script)
-{
-    const auto fits = [&](const Statement &one) {
-        return isLineOfRecord(one)
-               || (script.hasRecordHeading
-                   && one.is<line::Title, line::Do, line::Run, line::RunUntil, line::Expect,
-                             line::Mark>());
-    };
-    const auto moves = [](const Statement &one) {
-        const auto *at = one.as<line::At>();
-        return at ? at->instant > Instant{}
-                  : one.is<line::Do, line::Step, line::Run, line::RunUntil>();
-    };
-    return std::ranges::all_of(script.statements, fits)
-           && std::ranges::any_of(script.statements, moves);
-}
 
 bool opensAtItsEnd(const Script &script)
 {
@@ -71,7 +48,7 @@ OpeningPlan OpeningPlan::of(const Script &script, std::optional<Instant> look,
         return {};
     if (opensAtItsEnd(script))
         return {Mode::PrePlayedShowEnd, look};
-    if (script.hasRecordHeading)
+    if (script.hasRecordHeading || !script.branches.empty())
         return {Mode::PrePlayedShowStart, look,
                 look ? std::nullopt : std::optional(pointAfterSetup(script))};
     const Instant end = recordOf(script)->end.at;

@@ -4,6 +4,7 @@
 #include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
 #include "formats/scenario/parser.h"
+#include "formats/scenario/saved_branches.h"
 #include "formats/situation/situation_text.h"
 #include "formats/trace/trace_import.h"
 #include "gui/base/words.h"
@@ -88,6 +89,9 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
                       QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
     if (run.plan.isWhole())
         return asSavedRun(std::move(run));
+    if (script.branches.size() > 1)
+        run.notice = {MessageBar::Tone::Problem,
+                      (run.notice.text + u' ' + unplayedBranchesWords(script)).trimmed()};
     // Give no new run folder to lessons, to the examples of built-in answers, or to runs on other
     // back ends. They thus stay out of the user's stored runs.
     if (!isBuiltIn || isOnShelf(script.fileName)

@@ -4,6 +4,7 @@
 #include "gui/files/lesson_shelf.h"
 #include "gui/time/branch_words.h"
 #include "servers/data_folder/data_folder.h"
+#include "session/branch_title.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -5,6 +5,7 @@
 #include "formats/scenario/lexer.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/recording.h"
+#include "formats/scenario/saved_branches.h"
 #include "gui/files/file_chooser.h"
 #include "session/backend/backend_report.h"
 
@@ -53,8 +54,56 @@ QStringList quotedValuesIn(const QString &line)
     return texts;
 }
 
+/// Returns the statements of all branches of `script`.
+std::vector<Statement> allStatementsOf(const Script &script)
+{
+    std::vector<Statement> all = script.statements;
+    for (const SavedBranch &branch : script.branches)
+        all.insert(all.end(), branch.statements.begin(), branch.statements.end());
+    return all;
+}
+
+/// Returns the actions of each branch of `script`, as lines that also give the action's place.
+/// Requires that all its lines are those of a record.
+std::vector<QStringList> actionsByBranchOf(const Script &script)
+{
+    std::vector<QStringList> all;
+    const std::vector<SavedBranch> single{{.isCurrent = true}};
+    for (const SavedBranch &branch : script.branches.empty() ? single : script.branches) {
+        Script own = scriptOfBranch(script, branch);
+        std::erase_if(own.statements, [](const Statement &one) { return one.is<line::Title>(); });
+        const Recording actions = recordOf(own)->actions;
+        QStringList &lines = all.emplace_back();
+        for (const Statement &statement : own.statements) {
+            if (!statement.is<line::Do>())
+                continue;
+            const RecordedAction &done = actions[static_cast<std::size_t>(lines.size())];
+            lines << QStringLiteral("%1 %2 ").arg(done.at.micros).arg(done.turnsFirst)
+                         + statement.text;
+        }
+    }
+    return all;
+}
+
+/// True if each branch of `old` has a branch of its own in `next` that begins with its actions.
+bool continuesAllBranches(const Script &next, const Script &old)
+{
+    std::vector<QStringList> unused = actionsByBranchOf(next);
+    std::vector<QStringList> wanted = actionsByBranchOf(old);
+    // A short branch fits more of the new ones, so it must not take that of a longer branch.
+    std::ranges::sort(wanted, std::greater(), [](const QStringList &one) { return one.size(); });
+    for (const QStringList &actions : wanted) {
+        const auto found = std::ranges::find_if(
+            unused, [&](const QStringList &one) { return one.mid(0, actions.size()) == actions; });
+        if (found == unused.end())
+            return false;
+        unused.erase(found);
+    }
+    return true;
+}
+
 /// Returns the texts that a user has written in `script`: its title, captions and commands, and the
-/// names of servers and clients other than the usual ones, such as S1 and C1.
+/// names of branches, and of servers and clients other than the usual ones, such as S1 and C1.
 QSet<QString> userTextsOf(const Script &script)
 {
     static const QRegularExpression usualName(QStringLiteral("^[SC]\\d+$"));
@@ -66,7 +115,9 @@ QSet<QString> userTextsOf(const Script &script)
     const Names names = script.setup.names();
     std::ranges::for_each(names.servers, addName);
     std::ranges::for_each(names.clients, addName);
-    for (const Statement &statement : script.statements) {
+    for (const SavedBranch &branch : script.branches)
+        texts << branch.name;
+    for (const Statement &statement : allStatementsOf(script)) {
         const auto *done = statement.as<line::Do>();
         const Action *action = done != nullptr ? &done->action : nullptr;
         // A key-value call, such as `call C1 put x 1`, needs no quotes.
@@ -85,8 +136,9 @@ QSet<QString> userTextsOf(const Script &script)
 }
 
 /// True if overwriting the file `name` with `saved` would lose something that the user has written.
-/// That is a text of userTextsOf(), a comment, a line that failed when the file was opened, or
-/// content that is not a saved run. Actions without a text, such as a crash, do not count.
+/// That is a text of userTextsOf(), a comment, a line that failed when the file was opened, one of
+/// several branches, or content that is not a saved run. In a file with one branch, actions without
+/// a text, such as a crash, do not count.
 bool wouldLoseUserText(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)
@@ -99,10 +151,12 @@ bool wouldLoseUserText(const QString &name, const SavedRunFile &saved)
         return !(isLineOfRecord(statement) || statement.is<line::Title>())
                || hasFailedAtOpening(statement, saved.playedLines);
     };
-    if (std::ranges::any_of(script->statements, isNotWritten))
+    if (std::ranges::any_of(allStatementsOf(*script), isNotWritten)
+        || !std::ranges::all_of(script->branches, &QString::isEmpty, &SavedBranch::problem))
         return true;
     const auto next = parseScript(name, bytesToSave(saved), kRecordLimits);
-    return !next || !userTextsOf(*next).contains(userTextsOf(*script));
+    return !next || !userTextsOf(*next).contains(userTextsOf(*script))
+           || (script->branches.size() > 1 && !continuesAllBranches(*next, *script));
 }
 
 } // namespace

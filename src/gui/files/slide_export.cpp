@@ -1,13 +1,16 @@
 #include "gui/files/slide_export.h"
 
-#include "gui/base/words.h"
 #include "gui/files/file_commands.h"
-#include "gui/files/run_deck.h"
 #include "gui/input/commands.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_words.h"
 #include "gui/time/tape_view.h"
 #include "picture/slides/slide_painter.h"
+#include "session/branch_title.h"
+#include "talk/run_deck.h"
+
+#include <QMessageBox>
+#include <QPushButton>
 
 #include <algorithm>
 #include <utility>
@@ -21,22 +24,42 @@ SlideExport::SlideExport(const Parts &parts, std::function<Deck()> emptyDeck, QO
                          [this] { exportRange({}, Instant::never()); });
 }
 
-Snapshot SlideExport::liveRun() const
-{
-    Snapshot live = m_parts.session->live();
-    live.branches = m_parts.session->shown().branches;
-    return live;
-}
-
 void SlideExport::exportRange(Instant from, Instant to)
 {
-    const Snapshot live = liveRun();
+    const Snapshot live = m_parts.session->undeleted();
     if (!live.view || !live.branches || live.timeline.isEmpty())
         return;
     Deck deck = m_emptyDeck();
-    deck.branches = deckBranchesOf(live, m_parts.bookmarks->all());
+    const std::vector<RunBookmark> &bookmarks = m_parts.bookmarks->all();
+    deck.branches = deckBranchesOf(live, bookmarks, toldBranchesOf(live, bookmarks));
     deck.from = from;
     deck.to = to;
+    if (deck.bookmarkCount() == 0)
+        return exportDeck(std::move(deck));
+    auto *box = new QMessageBox(QMessageBox::Question, tr("Export slides"),
+                                tr("Which pages should the slides have?"), QMessageBox::Cancel,
+                                m_parts.notice->window());
+    box->setObjectName(QStringLiteral("slidesQuestion"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    for (const bool hasOnlyBookmarks : {true, false}) {
+        deck.hasOnlyBookmarks = hasOnlyBookmarks;
+        const std::size_t count = pagesInOrder(deck, Deck::kMostPages).size();
+        const QString pages = count > Deck::kMostPages ? tr("over %1 pages").arg(Deck::kMostPages)
+                              : count == 1             ? tr("1 page")
+                                                       : tr("%1 pages").arg(count);
+        QPushButton *button = box->addButton(
+            (hasOnlyBookmarks ? tr("&Bookmarks only (%1)") : tr("&Every step (%1)")).arg(pages),
+            QMessageBox::AcceptRole);
+        connect(button, &QPushButton::clicked, this, [this, deck] { exportDeck(deck); });
+        if (hasOnlyBookmarks)
+            box->setDefaultButton(button);
+    }
+    box->open();
+}
+
+void SlideExport::exportDeck(Deck deck)
+{
+    const Instant to = deck.to;
     std::vector<Slide> slides = slidesOf(deck);
     if (slides.empty() && to.isNever())
         return m_parts.notice->tell(
@@ -57,7 +80,7 @@ void SlideExport::exportRange(Instant from, Instant to)
             });
     }
     m_parts.files->exportFile(
-        tr("Export slides"), tr("PDF, one page per step (*.pdf)"), QStringLiteral("pdf"),
+        tr("Export slides"), tr("PDF (*.pdf)"), QStringLiteral("pdf"),
         [deck = std::move(deck), slides = std::move(slides)](const QString &name,
                                                              const ExportProgress &goOn) {
             return writeSlides(deck, slides, name, goOn);
@@ -68,7 +91,7 @@ void SlideExport::exportRange(Instant from, Instant to)
 QString SlideExport::omissionWords() const
 {
     constexpr qsizetype kMostNamed = 3;
-    const Snapshot live = liveRun();
+    const Snapshot live = m_parts.session->undeleted();
     const std::vector<int> told = toldBranchesOf(live, m_parts.bookmarks->all());
     QStringList names;
     for (const BranchFacts &branch : live.branches->all)

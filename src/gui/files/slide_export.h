@@ -36,9 +36,9 @@ public:
     SlideExport(const Parts &parts, std::function<Deck()> emptyDeck, QObject *parent);
 
 private:
+    /// Exports the time range. If it has bookmarks, first asks whether the steps get pages too.
     void exportRange(Instant from, Instant to);
-    /// Returns the live run without its deleted branches.
-    [[nodiscard]] Snapshot liveRun() const;
+    void exportDeck(Deck deck);
     /// Returns sentences about the parts of the run that the slides lack, or "".
     [[nodiscard]] QString omissionWords() const;
 

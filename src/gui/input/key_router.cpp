@@ -177,7 +177,8 @@ KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget
 KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 {
     if (isCommandField(focus) && m_commandField->lineEdit()->text().isEmpty()
-        && (key == Qt::Key_Space || key == Qt::Key_End || isLeftOrRight(key)))
+        && (key == Qt::Key_Space || key == Qt::Key_End || isLeftOrRight(key)
+            || (key == Qt::Key_Home && m_isPresenting)))
         return Route::Command;
     if (isCommandField(focus))
         return isUpOrDown(key) ? Route::CommandField : Route::Default;

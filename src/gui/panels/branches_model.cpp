@@ -6,6 +6,7 @@
 #include "model/story/run_story.h"
 #include "session/branch_course.h"
 #include "session/branch_leader.h"
+#include "session/branch_title.h"
 
 #include <QLocale>
 #include <QScopedValueRollback>

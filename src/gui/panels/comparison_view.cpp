@@ -5,6 +5,7 @@
 #include "gui/widgets/histogram_view.h"
 #include "gui/widgets/set_up.h"
 #include "gui/widgets/speech.h"
+#include "session/branch_title.h"
 
 #include <QAction>
 #include <QLabel>

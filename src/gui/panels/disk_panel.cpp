@@ -8,6 +8,7 @@
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/row_copier.h"
 #include "servers/data_folder/run_directory.h"
+#include "session/branch_title.h"
 #include "ui_disk_panel.h"
 
 #include <QClipboard>

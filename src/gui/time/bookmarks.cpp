@@ -81,7 +81,9 @@ void Bookmarks::copyFromParent()
     for (const auto &[mark, earlier] : leftInParent()) {
         const std::uint64_t moment = std::min(lastMomentBefore(mark.at, live.timeline) + earlier,
                                               live.timeline.lastUpTo(mark.at));
-        all.emplace_back(newBookmarkAt({moment, mark.at}, live)).caption = mark.caption;
+        RunBookmark &copy = all.emplace_back(newBookmarkAt({moment, mark.at}, live));
+        copy.caption = mark.caption;
+        copy.entry = mark.entry;
     }
     begin(std::move(all));
 }
@@ -135,13 +137,19 @@ void Bookmarks::locate()
         m_shown = bookmarksIn(courseOf(live, live.branches->current), *live.branches, m_all);
 }
 
-void Bookmarks::ask(const BranchPoint &point)
+void Bookmarks::ask(const BranchPoint &point, const Argument &shown)
 {
+    // An index alone cannot name every entry, such as that of a leader who has been replaced.
+    const bool canKeep =
+        shown.entry != Index{}
+        && argumentOfLookAt(m_session->live().timeline, point.moment, shown.entry).groups
+               == shown.groups;
+    const Index entry = canKeep ? shown.entry : Index{};
     for (const ShownBookmark &there : std::as_const(m_shown))
         if (there.place ? there.isAt(point) : there.mark.at == point.at)
-            return edit(there.mark);
+            return edit(there.mark, entry);
     if (!m_session->live().timeline.isEmpty())
-        edit(newBookmarkAt(point, m_session->live()));
+        edit(newBookmarkAt(point, m_session->live()), entry);
 }
 
 void Bookmarks::askAt(Instant at)
@@ -152,23 +160,30 @@ void Bookmarks::askAt(Instant at)
     ask({m_session->live().timeline.lastUpTo(at), at});
 }
 
-void Bookmarks::edit(const RunBookmark &bookmark)
+void Bookmarks::edit(const RunBookmark &bookmark, Index entry)
 {
+    RunBookmark edited = bookmark;
+    if (entry != Index{})
+        edited.entry = entry;
+    QString label = tr("Caption of the bookmark at %1 (leave it empty to delete the bookmark)")
+                        .arg(clockText(bookmark.at));
+    if (edited.entry != Index{})
+        label += u'\n' + tr("The bookmark keeps the majorities of entry %1.").arg(edited.entry.value);
     auto *dialog = new QInputDialog(m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Bookmark"));
-    dialog->setLabelText(tr("Caption of the bookmark at %1 (leave it empty to delete the bookmark)")
-                             .arg(clockText(bookmark.at)));
+    dialog->setLabelText(label);
     dialog->setTextValue(bookmark.caption.simplified());
     // A file may have a longer caption.
     dialog->findChild<QLineEdit *>()->setMaxLength(
         std::max(kMostCharacters, static_cast<int>(bookmark.caption.size())));
     connect(
-        dialog, &QInputDialog::textValueSelected, this, [this, bookmark](const QString &caption) {
+        dialog, &QInputDialog::textValueSelected, this,
+        [this, bookmark, edited](const QString &caption) {
             std::vector<RunBookmark> all = m_all;
             std::erase(all, bookmark);
             if (const QString line = caption.simplified(); !line.isEmpty())
-                all.emplace_back(bookmark).caption = line;
+                all.emplace_back(edited).caption = line;
             begin(std::move(all));
         });
     dialog->open();

@@ -20,7 +20,8 @@ public:
     /// Replaces all bookmarks.
     void begin(std::vector<RunBookmark> bookmarks);
     /// Asks for the caption of a point of the current branch. An empty one deletes its bookmark.
-    void ask(const BranchPoint &point);
+    /// If the stage's annotations `shown` are the majorities of an entry, the bookmark keeps them.
+    void ask(const BranchPoint &point, const Argument &shown = {});
     /// Likewise for the bookmark at a time, or else for the last moment up to it.
     void askAt(Instant at);
     /// Goes to the first bookmark of the current branch.
@@ -46,7 +47,8 @@ private:
     };
 
     [[nodiscard]] std::vector<Left> leftInParent() const;
-    void edit(const RunBookmark &bookmark);
+    /// Asks for the caption of `bookmark`. `entry` replaces RunBookmark::entry, unless it is 0.
+    void edit(const RunBookmark &bookmark, Index entry = {});
     void follow(const Snapshot &live, const Snapshot &before);
     void takeFromScript(const Snapshot &live);
     void locate();

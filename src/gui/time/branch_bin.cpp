@@ -2,6 +2,7 @@
 
 #include "gui/base/words.h"
 #include "gui/widgets/message_bar.h"
+#include "session/branch_title.h"
 
 #include <algorithm>
 #include <utility>

@@ -7,6 +7,7 @@
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
 #include "session/branch_course.h"
+#include "session/branch_title.h"
 
 #include <utility>
 
@@ -56,10 +57,11 @@ QString BranchGuide::withBackKeyHint(const QString &text, const Snapshot &live) 
 void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
+    const int ignored = std::exchange(m_ignoredBranch, 0);
     m_bar->withdrawOffer();
     // Hide the notice if another run is opened, or if the branch that is being left no longer
     // exists in `next`. That happens when Undo has removed the branch.
-    if (isOtherRun || !before.branches
+    if (isOtherRun || !before.branches || next.branches->current == ignored
         || next.branches->find(before.branches->current) == nullptr) {
         m_noticeKind = NoticeKind::Other;
         m_bar->hide();

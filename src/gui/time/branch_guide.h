@@ -26,6 +26,8 @@ public:
     /// Sets whether the main window is so small that a notice takes space from the side panel. If
     /// so, most notices fade out and have no button.
     void setCramped(bool isCramped);
+    /// Leaves the coming switch to the branch `id` without a notice, and without a point to show.
+    void ignoreSwitchTo(int id) { m_ignoredBranch = id; }
 
 private:
     /// True if the main window is small or in presentation mode. Most notices then fade out and
@@ -54,6 +56,7 @@ private:
     /// The point to show once the switch to another branch is complete; empty to show its end.
     std::optional<BranchPoint> m_partingToShow;
     bool m_isWindowCramped = false;
+    int m_ignoredBranch = 0; ///< The argument of ignoreSwitchTo() until the next switch; else 0.
     /// The number of bookmarks that the current branch had when the user asked to repeat the parent
     /// branch's actions.
     qsizetype m_bookmarkCountBeforeRepeat = 0;

@@ -4,6 +4,7 @@
 #include "gui/base/words.h"
 #include "picture/paragraph.h"
 #include "session/backend/run_source.h"
+#include "session/branch_title.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -83,14 +84,14 @@ QString skipReasonTemplate(RepeatReport::SkipReason reason)
     return BranchWords::tr("Skipped as no longer possible: %1.");
 }
 
-/// Returns the quoted captions of the bookmarks that the live run has not reached yet. A long list
-/// is cut off, and ends with "and N more".
-QStringList unreachedBookmarkCaptions(const Snapshot &shown)
+/// Returns the quoted captions of the bookmarks after `end`, and of those whose lines the run has
+/// not reached yet. A long list is cut off, and ends with "and N more".
+QStringList unreachedBookmarkCaptions(const Snapshot &shown, Instant end)
 {
     constexpr qsizetype kMostNamed = 10;
     QStringList captions;
     for (const ShownBookmark &one : shown.bookmarks)
-        if (one.mark.at > shown.livePlace.at)
+        if (one.mark.at > end)
             captions << one.mark.caption;
     if (shown.lesson)
         captions += shown.lesson->captions.mid(shown.lesson->bookmarks.size());
@@ -101,6 +102,18 @@ QStringList unreachedBookmarkCaptions(const Snapshot &shown)
         words << BranchWords::tr("and %1 more").arg(captions.size() - kMostNamed);
     // Name no bookmarks for a run without recorded actions, such as a trace.
     return shown.actions ? words : QStringList();
+}
+
+/// Returns sentences about the lines and bookmarks that a file lacks if it reaches up to `end`.
+QStringList unreachedPartsWords(const Snapshot &shown, Instant end)
+{
+    QStringList words;
+    if (shown.hasUnplayedScript)
+        words << unplayedScriptWords(shown);
+    if (const QStringList later = unreachedBookmarkCaptions(shown, end); !later.isEmpty())
+        words << BranchWords::tr("It lacks the bookmarks that the run has not reached: %1.")
+                     .arg(later.join(u", "));
+    return words;
 }
 
 } // namespace
@@ -193,6 +206,20 @@ QString unplayedScriptWords(const Snapshot &shown)
         .arg(clockText(shown.timeline.frontier()));
 }
 
+QString savedPartsWords(const Snapshot &shown)
+{
+    QStringList words;
+    Instant end = shown.livePlace.at;
+    if (shown.branches && shown.branches->all.size() > 1) {
+        words << BranchWords::tr("It has %1 branches, with their names and bookmarks.")
+                     .arg(shown.branches->all.size());
+        for (const BranchFacts &branch : shown.branches->all)
+            if (branch.id != shown.branches->current)
+                end = std::max(end, branch.end);
+    }
+    return (words + unreachedPartsWords(shown, end)).join(u' ');
+}
+
 QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
 {
     QStringList words;
@@ -207,12 +234,7 @@ QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
                                  kHasRealServers ? QDir::toNativeSeparators(folder)
                                                  : BranchWords::tr("this browser")));
     }
-    if (shown.hasUnplayedScript)
-        words << unplayedScriptWords(shown);
-    if (const QStringList later = unreachedBookmarkCaptions(shown); !later.isEmpty())
-        words << BranchWords::tr("It lacks the bookmarks that the run has not reached: %1.")
-                     .arg(later.join(u", "));
-    return words.join(u' ');
+    return (words + unreachedPartsWords(shown, shown.livePlace.at)).join(u' ');
 }
 
 } // namespace flotilla

@@ -21,7 +21,10 @@ namespace flotilla {
 /// were repeated, and why others were skipped. It also reports differences from the parent branch,
 /// such as a server in another role. Long lists of actions are cut off.
 [[nodiscard]] QString repeatReportWords(const RepeatReport &report);
-/// Tells the user what a saved file or a link leaves out. The text covers other branches, the
+/// Tells the user how many branches a saved run has, and what it leaves out: the unplayed rest of a
+/// scenario, and bookmarks that no branch has reached. Returns "" if there is nothing to report.
+[[nodiscard]] QString savedPartsWords(const Snapshot &shown);
+/// Tells the user what a trace or a link leaves out. The text covers other branches, the
 /// unplayed rest of a scenario, and bookmarks that the run has not reached. Returns "" if there is
 /// nothing to report. `folder` is the run's folder, or "" if the run is not stored.
 [[nodiscard]] QString unsavedPartsWords(const Snapshot &shown, const QString &folder);

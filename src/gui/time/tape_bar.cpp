@@ -4,6 +4,7 @@
 #include "gui/input/commands.h"
 #include "gui/time/tape_view.h"
 #include "session/branch_course.h"
+#include "session/branch_title.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -167,7 +167,7 @@ void TimeCommands::update()
         on(goal.forth).setEnabled(isDue);
         on(goal.back).setEnabled(hasPast);
     }
-    on(CommandId::ToBeginning).setEnabled(hasPast);
+    on(CommandId::ToBeginning).setEnabled(hasPast || seen.page);
     on(CommandId::ToPresent).setEnabled(m_cursor->isPast());
 }
 

@@ -125,6 +125,7 @@ void TimeCursor::show(std::uint64_t number, Instant at, News news)
 
 void TimeCursor::jumpTo(StoryPlace place, News news)
 {
+    m_destination.reset();
     m_clock.jumpTo(m_timeline, place);
     m_headsFor = isPlaying() ? m_course.pageAfter(place.point()) : std::nullopt;
     const bool isTooFast = m_glideEnd || (isPlaying() && !playsSteps() && m_speed > kFastestTold);
@@ -181,6 +182,32 @@ void TimeCursor::lookAtPoint(const BranchPoint &point, const News &news)
     const bool isPresent = point.moment + 1 >= m_timeline.end() && point.at >= m_now;
     if (!isPresent && point.moment >= m_timeline.first() && point.moment < m_timeline.end())
         show(point.moment, point.at, news);
+}
+
+void TimeCursor::lookAtPlace(const StoryPlace &place)
+{
+    m_glideEnd.reset();
+    m_timer.stop();
+    if (place.moment < m_timeline.first())
+        toBeginning();
+    else if (place.moment < m_timeline.end())
+        jumpTo(place);
+}
+
+void TimeCursor::playTo(const StoryPlace &place)
+{
+    land();
+    if (!m_past || place.at <= instant())
+        return lookAtPlace(place);
+    m_clock.forgetAim();
+    m_isStepping = true;
+    m_destination = place;
+    setOut();
+}
+
+std::optional<StoryPlace> TimeCursor::destination() const
+{
+    return isPlaying() && m_isStepping ? m_destination : std::nullopt;
 }
 
 void TimeCursor::lookAtEvent(Instant at, quint64 seq)
@@ -333,6 +360,7 @@ void TimeCursor::playStep()
         return;
     m_clock.forgetAim();
     m_isStepping = true;
+    m_destination.reset();
     setOut();
 }
 
@@ -479,6 +507,8 @@ void TimeCursor::aim(double pace)
             break;
         }
     }
+    if (const auto place = destination(); place && end.place != *place)
+        end = {*place};
     if (end.place == usual.end()->place)
         m_clock = std::move(usual);
     else
@@ -492,6 +522,8 @@ void TimeCursor::advanceInSteps(double seconds)
         aim(pace);
     const auto violation = comingViolation();
     m_clock.pass(seconds * pace);
+    if (const auto place = destination(); place && m_clock.hasArrived())
+        return lookAtPlace(*place);
     if (m_headsFor && m_clock.hasArrived() && m_clock.end()->text == StepEnd::Text::TellsPage)
         return reachPage(*m_headsFor);
     if (violation && !m_isStepping && m_clock.steps() >= violation->steps)

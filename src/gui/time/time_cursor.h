@@ -42,6 +42,9 @@ public:
     [[nodiscard]] Instant instant() const;
     [[nodiscard]] std::uint64_t moment() const;
     [[nodiscard]] bool isPlaying() const { return m_timer.isActive(); }
+    [[nodiscard]] StoryPlace place() const;
+    /// Returns the place to which playTo() is under way, if it is.
+    [[nodiscard]] std::optional<StoryPlace> destination() const;
 
     /// The present, with all that a view of that instant tells in place of what is so now.
     [[nodiscard]] Snapshot asSeen(const Snapshot &present) const;
@@ -71,6 +74,10 @@ public:
     void lookAtPoint(const BranchPoint &point, const News &news);
     /// Shows a point of the history, or the present if it is that.
     void showPoint(const BranchPoint &point);
+    /// Stops playing, and shows `place` as a part of the history, even if it is the present.
+    void lookAtPlace(const StoryPlace &place);
+    /// Plays up to `place` as playStep() does, but without a stop on the way and never beyond it.
+    void playTo(const StoryPlace &place);
     /// One step back to a moment with one of these marks, or any. False: there is none.
     bool stepBack(std::optional<Marks> marks = std::nullopt);
     /// The same forth; false: there is none in what was recorded, and the present is shown.
@@ -108,7 +115,6 @@ private:
     void advance();
     void advanceInSteps(double seconds);
     void aim(double pace);
-    [[nodiscard]] StoryPlace place() const;
     void showEvent(std::uint64_t number);
     [[nodiscard]] bool playsSteps() const;
 
@@ -127,6 +133,7 @@ private:
     StepTrail m_trail;
     ShownBookmarks m_bookmarks;
     bool m_aimsAtBookmark = false;
+    std::optional<StoryPlace> m_destination; ///< The argument of playTo(), until the next jump.
     std::optional<std::size_t> m_headsFor; ///< as of Snapshot
     QString m_traceFile;
     bool m_isRecording = false; ///< of a program in real time: messages take no time to speak of

@@ -4,6 +4,7 @@
 #include "gui/input/key_router.h"
 #include "gui/panels/lesson/lesson_panel.h"
 #include "gui/window/side_panel.h"
+#include "gui/window/talk_remote.h"
 
 #include <QMainWindow>
 #include <QMenuBar>
@@ -26,10 +27,12 @@ constexpr int kMinLettersDown = 42;
 } // namespace
 
 Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel *side,
-                           QMainWindow *window)
+                           TalkRemote *talk, QMainWindow *window)
     : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window),
-      m_sidePanel(side)
+      m_sidePanel(side), m_talk(talk)
 {
+    connect(this, &Presentation::activeChanged, talk, &TalkRemote::setPresenting);
+    commands->when(CommandId::ToBeginning, talk, &TalkRemote::goToBeginning);
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });
     connect(this, &Presentation::activeChanged, commands->keys(), &KeyRouter::setPresenting);
@@ -89,6 +92,8 @@ void Presentation::handleRemoteKey(int key)
         return end();
     const bool isNext = key == Qt::Key_PageDown || key == Qt::Key_Right;
     LessonPanel *lesson = m_sidePanel->lessons();
+    if (!lesson->isOpen() && m_talk->turnPage(isNext))
+        return;
     const bool isArrow = key == Qt::Key_Right || key == Qt::Key_Left;
     if (!lesson->isOpen() || (isArrow && !lesson->leadsOn(isNext)))
         return (*m_commands)[isNext ? CommandId::NextStep : CommandId::PreviousStep]->trigger();

@@ -12,19 +12,21 @@ namespace flotilla {
 
 class Appearance;
 class SidePanel;
+class TalkRemote;
 
 /// The presentation mode, for showing the cluster to an audience: large fonts, full screen, no menu
 /// bar, and support for a presenter remote.
 ///
-/// Page Down advances through the steps of the run or through the open lesson, and Page Up goes
-/// back. When the presentation ends, the previous font size, choice of panel and full-screen state
-/// are restored.
+/// Page Down advances through the open lesson, the pages of a talk, or else the steps of the run.
+/// Page Up goes back. When the presentation ends, the previous font size, choice of panel and
+/// full-screen state are restored.
 class Presentation : public QObject {
     Q_OBJECT
 
 public:
     /// `window` becomes the parent.
-    Presentation(Commands *commands, Appearance *appearance, SidePanel *side, QMainWindow *window);
+    Presentation(Commands *commands, Appearance *appearance, SidePanel *side, TalkRemote *talk,
+                 QMainWindow *window);
 
     void end();
 
@@ -41,6 +43,7 @@ private:
     Appearance *m_appearance;
     QMainWindow *m_window;
     SidePanel *m_sidePanel;
+    TalkRemote *m_talk;
     /// The panel that was chosen before the presentation; empty if the user had chosen to hide the
     /// side panel.
     std::optional<CommandId> m_previousPanel;

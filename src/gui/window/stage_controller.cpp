@@ -91,8 +91,10 @@ void StageController::showFrame(const Snapshot &snapshot)
     m_whyButton->setHidesOutcome(!question.isEmpty());
     m_canvas->setNext(nextEventWords(snapshot));
     m_canvas->setLogsShown(!m_lessonPanel->showsCircleAlone());
-    m_canvas->setNamedEntries(snapshot.view ? m_lessonPanel->namedEntries(*snapshot.view)
-                                            : std::vector<Index>());
+    std::vector<Index> named = m_narrator->entriesOfBookmark();
+    if (snapshot.view && named.empty())
+        named = m_lessonPanel->namedEntries(*snapshot.view);
+    m_canvas->setNamedEntries(std::move(named));
     m_canvas->setTermColumns(
         isDemonstration(snapshot) || m_lessonPanel->showsTerms() ? kDemoTermColumns : 0);
     // The session usually waits for snapshotShown() before it sends another frame. That signal

@@ -1,19 +1,19 @@
 #include "picture/slides/deck.h"
 
 #include "explain/telling/step_ends.h"
-#include "picture/paragraph.h"
 #include "picture/text.h"
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 namespace flotilla {
 
 namespace {
 
 /// Returns the pages for the steps of a branch, each at its step's last fact. Returns at most one
-/// page more than a deck may have.
-std::vector<Slide> stepSlidesOf(const Deck &deck, std::size_t index)
+/// page more than `most`.
+std::vector<Slide> stepSlidesOf(const Deck &deck, std::size_t index, std::size_t most)
 {
     const Deck::Branch &branch = deck.branches[index];
     const Timeline &timeline = branch.timeline;
@@ -26,25 +26,48 @@ std::vector<Slide> stepSlidesOf(const Deck &deck, std::size_t index)
     const std::size_t begun = before > 0 ? story.stepsUpTo(before) : 0;
     std::vector<Slide> slides;
     for (std::size_t number = begun > 0 ? begun - 1 : 0;
-         number < story.stepCount() && slides.size() <= Deck::kMostPages; ++number) {
+         number < story.stepCount() && slides.size() <= most; ++number) {
         const StoryStep step = story.step(number);
         if (step.first().at > deck.to)
             break;
-        if (step.last().moment >= firstOwn && step.last().at >= deck.from)
-            slides.push_back({index, endOfStep(timeline, number).point(), StepSlide{number}});
+        if (const std::uint64_t end = step.last().moment;
+            end >= firstOwn && step.last().at >= deck.from)
+            slides.push_back({index, {end, timeline.moment(end).at}, StepSlide{number}});
     }
     return slides;
 }
 
-/// Returns the pages for the steps and bookmarks of a branch. A bookmark at the end of a step
-/// follows that step.
-std::vector<Slide> ownSlidesOf(const Deck &deck, std::size_t index)
+/// Returns the number of the step that has just ended at `point`, if there is one.
+std::optional<std::size_t> stepEndingAt(const Timeline &timeline, const BranchPoint &point)
 {
+    const std::size_t begun = timeline.story().stepsUpTo(point.moment);
+    if (begun == 0)
+        return std::nullopt;
+    // A live run may pause one microsecond after the end of a step.
+    const StoryPlace end = endOfStep(timeline, begun - 1);
+    return end.moment <= point.moment && point.at <= end.at + Duration{1} ? std::optional(begun - 1)
+                                                                          : std::nullopt;
+}
+
+/// Returns the pages for the steps and bookmarks of a branch. A bookmark at the end of a step takes
+/// the page of that step.
+std::vector<Slide> ownSlidesOf(const Deck &deck, std::size_t index, std::size_t most)
+{
+    const Deck::Branch &branch = deck.branches[index];
     std::vector<Slide> bookmarks;
-    for (const ExportedBookmark &one : deck.branches[index].bookmarks)
-        if (one.isWithin(deck.from, deck.to))
-            bookmarks.push_back({index, one.point, BookmarkSlide{one.caption.simplified()}});
-    const std::vector<Slide> steps = stepSlidesOf(deck, index);
+    std::set<std::optional<std::size_t>> takenSteps;
+    for (const ExportedBookmark &one : branch.bookmarks) {
+        if (!one.isWithin(deck.from, deck.to))
+            continue;
+        const auto step = stepEndingAt(branch.timeline, one.point);
+        bookmarks.push_back(
+            {index, one.point, BookmarkSlide{one.caption.simplified(), one.entry, step}});
+        takenSteps.insert(step);
+    }
+    if (deck.hasOnlyBookmarks)
+        return bookmarks;
+    std::vector<Slide> steps = stepSlidesOf(deck, index, most);
+    std::erase_if(steps, [&](const Slide &one) { return takenSteps.contains(one.step()); });
     std::vector<Slide> all;
     std::ranges::merge(
         steps, bookmarks, std::back_inserter(all),
@@ -114,11 +137,11 @@ BranchPoint pointWithMessagesUnderWay(const Timeline &timeline, const StoryStep 
 void moveMessagesOntoLinks(const Deck &deck, std::vector<Slide> &slides)
 {
     for (auto slide = slides.begin(); slide != slides.end(); ++slide) {
-        const auto *subject = std::get_if<StepSlide>(&slide->subject);
-        if (subject == nullptr)
+        const auto number = slide->step();
+        if (!number)
             continue;
         const Timeline &timeline = deck.branches[slide->branch].timeline;
-        const StoryStep step = timeline.story().step(subject->number);
+        const StoryStep step = timeline.story().step(*number);
         if (step.first().as<fact::Violated>() != nullptr)
             continue;
         // Time must not go back from one page of a branch to the next.
@@ -151,39 +174,83 @@ Headline headlineOfStep(const Deck::Branch &branch, std::size_t number, std::uin
     return headline;
 }
 
-Headline withParting(Headline headline, const QString &name, const PartingSlide &parting)
+Headline withParting(Headline headline, const Deck &deck, const Slide &slide)
 {
-    const QString origin = parting.fromPage > 0
-                               ? Text::tr("It continues from page %1.").arg(parting.fromPage)
-                               : Text::tr("It begins before page 1.");
-    headline.detail = origin.toStdString() + ' ' + headline.title;
-    headline.title = Text::tr("Another ending: %1").arg(drawnPartOf(name)).toStdString();
-    headline.isBroken = false;
+    const Deck::Branch &branch = deck.branches[slide.branch];
+    const std::size_t fromPage = std::get<PartingSlide>(slide.subject).fromPage;
+    const QString origin = fromPage > 0 ? Text::tr("It continues from page %1.").arg(fromPage)
+                                        : Text::tr("It begins before page 1.");
+    headline = withOtherEnding(std::move(headline), branch.name);
+    // Without the pages of the steps, nothing else would say what makes this ending differ.
+    const RunStory &story = branch.timeline.story();
+    if (const std::size_t next = story.stepsUpTo(slide.point.moment);
+        deck.hasOnlyBookmarks && next < story.stepCount()) {
+        const News news = newsOf(story.step(next), branch.timeline, kAudienceTelling);
+        headline.detail = Text::tr("Next: %1")
+                              .arg(QString::fromStdString(news.title + ' ' + news.detail))
+                              .toStdString();
+    }
+    headline.detail = origin.toStdString() + ' ' + headline.detail;
     return headline;
+}
+
+/// The reader of a slide has no speaker, so the majorities of an entry come with their sentence.
+/// That takes the place of the step's reason.
+Headline withCaption(Headline headline, const Timeline &timeline, std::uint64_t moment,
+                     const BookmarkSlide &bookmark)
+{
+    headline = withLookAt(std::move(headline), timeline, moment, bookmark.entry);
+    if (headline.argument.entry != Index{} && !headline.argument.sentence.empty())
+        headline.detail = headline.argument.sentence;
+    return withBookmark(std::move(headline), bookmark.caption.toStdString());
 }
 
 } // namespace
 
-std::vector<Slide> slidesOf(const Deck &deck)
+std::size_t Deck::bookmarkCount() const
+{
+    std::size_t count = 0;
+    for (const Branch &branch : branches)
+        for (const ExportedBookmark &bookmark : branch.bookmarks)
+            count += bookmark.isWithin(from, to) ? 1U : 0U;
+    return count;
+}
+
+std::optional<std::size_t> Slide::step() const
+{
+    if (const auto *own = std::get_if<StepSlide>(&subject))
+        return own->number;
+    const auto *bookmark = std::get_if<BookmarkSlide>(&subject);
+    return bookmark != nullptr ? bookmark->step : std::nullopt;
+}
+
+std::vector<Slide> pagesInOrder(const Deck &deck, std::size_t most)
 {
     std::vector<Slide> slides;
     for (std::size_t index = 0; index < deck.branches.size(); ++index) {
         const Deck::Branch &branch = deck.branches[index];
         if (branch.timeline.isEmpty())
             continue;
-        const std::vector<Slide> own = ownSlidesOf(deck, index);
+        const std::vector<Slide> own = ownSlidesOf(deck, index, most);
         if (const auto &parting = branch.parting;
             parting
             && (!own.empty() || (deck.from <= parting->point.at && parting->point.at <= deck.to)))
             slides.push_back(
                 {index, parting->point, PartingSlide{lastPageBefore(slides, *parting)}});
         slides.insert(slides.end(), own.begin(), own.end());
-        if (slides.size() > Deck::kMostPages) {
-            slides.resize(Deck::kMostPages + 1);
-            return slides;
+        if (slides.size() > most) {
+            slides.resize(most + 1);
+            break;
         }
     }
-    moveMessagesOntoLinks(deck, slides);
+    return slides;
+}
+
+std::vector<Slide> slidesOf(const Deck &deck)
+{
+    std::vector<Slide> slides = pagesInOrder(deck, Deck::kMostPages);
+    if (slides.size() <= Deck::kMostPages)
+        moveMessagesOntoLinks(deck, slides);
     return slides;
 }
 
@@ -200,9 +267,12 @@ Headline headlineOfSlide(const Deck &deck, const Slide &slide, const ClusterView
                 return headlineOfStep(branch, step.number, slide.point.moment, view);
             },
             [&](const BookmarkSlide &bookmark) {
-                return withBookmark(usual(), bookmark.caption.toStdString());
+                const std::uint64_t moment = slide.point.moment;
+                return withCaption(
+                    bookmark.step ? headlineOfStep(branch, *bookmark.step, moment, view) : usual(),
+                    branch.timeline, moment, bookmark);
             },
-            [&](const PartingSlide &parting) { return withParting(usual(), branch.name, parting); },
+            [&](const PartingSlide &) { return withParting(usual(), deck, slide); },
         },
         slide.subject);
 }

@@ -37,6 +37,12 @@ struct Deck {
     LayoutWishes wishes = {};
     Instant from = {};
     Instant to = Instant::never();
+    bool hasOnlyBookmarks = false; ///< If true, only bookmarks and partings get pages.
+    /// The name of the run's file, such as "talk.flotilla". Without such a suffix, it is ignored.
+    QString runFile = {};
+
+    /// Returns the number of bookmarks in the time range, in all branches.
+    [[nodiscard]] std::size_t bookmarkCount() const;
 };
 
 struct StepSlide {
@@ -44,6 +50,9 @@ struct StepSlide {
 };
 struct BookmarkSlide {
     QString caption;
+    Index entry = {}; ///< As in ExportedBookmark.
+    /// The number of the step at whose end the bookmark is. That step has no page of its own.
+    std::optional<std::size_t> step = {};
 };
 /// The subject of the first page of a later branch.
 struct PartingSlide {
@@ -56,10 +65,17 @@ struct Slide {
     std::size_t branch = 0; ///< An index into Deck::branches.
     BranchPoint point;      ///< The state that the page shows.
     std::variant<StepSlide, BookmarkSlide, PartingSlide> subject;
+
+    /// Returns the number of the step that the page tells, also below a bookmark's caption.
+    [[nodiscard]] std::optional<std::size_t> step() const;
 };
 
-/// Returns the pages of `deck`: for each branch its parting, and then its own steps and bookmarks
-/// in the deck's time range. If there are too many, it stops after Deck::kMostPages + 1.
+/// Returns the order of a talk: for each branch its parting, and then its own steps and bookmarks
+/// in the deck's time range. A step's page has the point of its last fact. If there are more than
+/// `most` pages, it stops after `most` + 1.
+[[nodiscard]] std::vector<Slide> pagesInOrder(const Deck &deck, std::size_t most);
+/// Returns pagesInOrder() with the limit Deck::kMostPages. The page of a step has a later point, at
+/// which the step's messages are under way.
 [[nodiscard]] std::vector<Slide> slidesOf(const Deck &deck);
 
 /// Returns the headline of `slide`. `view` is the cluster state at Slide::point.

@@ -6,7 +6,9 @@
 #include "picture/stage/log_room.h"
 #include "picture/text.h"
 
+#include <QFileInfo>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QtMath>
 
 #include <algorithm>
@@ -38,6 +40,15 @@ Headline withRunTitle(Headline headline, const QString &title)
     headline = withBookmark(std::move(headline), title.toStdString());
     headline.flag = Headline::Flag::None;
     return headline;
+}
+
+/// Returns the title that a PDF viewer shows for `deck` in the file `name`.
+QString documentTitleOf(const Deck &deck, const QString &name)
+{
+    static const QRegularExpression suffix(QStringLiteral("\\.[A-Za-z]+$"));
+    if (!deck.title.isEmpty())
+        return deck.title;
+    return QFileInfo(deck.runFile.contains(suffix) ? deck.runFile : name).completeBaseName();
 }
 
 } // namespace
@@ -86,6 +97,10 @@ StageLayout SlidePainter::commonLayout(const Theme &theme) const
 {
     const QRectF stage = QRectF(QPointF(), kPageSize).adjusted(0, kSlideTop, 0, -kSlideFoot);
     StageLayout layout = stageLayoutOf(m_fullestView, stage, theme, m_options);
+    // The outlines of majorities reach above the circle, where their sentence has its second line.
+    if (std::ranges::any_of(
+            m_pages, [](const Page &page) { return page.headline.argument.entry != Index{}; }))
+        layout.circle.rect.setTop(layout.circle.rect.top() + layout.em);
     layout.table.alwaysShowsValues = m_hasValues;
     if (!m_hasValues)
         layout.table.cellsRight = layout.table.rect.right();
@@ -121,6 +136,7 @@ void SlidePainter::paint(QPainter &painter, std::size_t number)
     const Page &page = m_pages[number];
     StageContent content;
     content.headline = page.headline;
+    content.named = entriesLookedAt(page.headline);
     content.marks.fixedLegend = m_legend;
     painter.fillRect(QRect(QPoint(), kPageSize), m_theme.paper);
     m_stage.paint(painter, page.view, m_theme, layoutOf(number), content);
@@ -159,13 +175,13 @@ Result<Done> writeSlides(const Deck &deck, const std::vector<Slide> &slides, con
 {
     SlidePainter pages(deck, slides);
     const auto count = static_cast<int>(slides.size());
-    const auto pdf =
-        pdfOfPages(deck.title, SlidePainter::kPageSize, count, [&](QPainter &painter, int number) {
-            if (goOn && !goOn(number, count))
-                return false;
-            pages.paint(painter, static_cast<std::size_t>(number));
-            return true;
-        });
+    const auto pdf = pdfOfPages(documentTitleOf(deck, name), SlidePainter::kPageSize, count,
+                                [&](QPainter &painter, int number) {
+                                    if (goOn && !goOn(number, count))
+                                        return false;
+                                    pages.paint(painter, static_cast<std::size_t>(number));
+                                    return true;
+                                });
     if (!pdf || (goOn && !goOn(count, count)))
         return cancelledExport();
     if (const auto saved = saveOrStream(name, *pdf); !saved)

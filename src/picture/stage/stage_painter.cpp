@@ -71,11 +71,15 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
         paintHeadline(painter, theme, layout, content);
         return painter.restore();
     }
+    // A screen reader reads a document in the order in which it was drawn.
+    const bool isHeadlineFirst = !isPixels && content.camera.isIdentity();
     if (isPixels) {
         m_circlePicture.paint(painter, layout.rect.size().toSize(), view, theme, layout.circle,
                               marks, content.camera);
     } else {
         painter.fillRect(layout.rect, theme.paper);
+        if (isHeadlineFirst)
+            paintHeadline(painter, theme, layout, content);
         paintGround(painter, view, theme, layout.circle, marks);
         paintMoving(painter, view, view.now, theme, layout.circle, marks);
     }
@@ -109,7 +113,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
         painter.fillRect(QRectF(QPointF(all.left(), layout.body.bottom()), all.bottomRight()),
                          theme.paper);
     }
-    if (marks.exposes(content.camera.inverted().mapRect(layout.head())))
+    if (!isHeadlineFirst && marks.exposes(content.camera.inverted().mapRect(layout.head())))
         paintHeadline(painter, theme, layout, content);
     painter.restore();
 }

@@ -201,6 +201,16 @@ void Journal::leave(const Engine &run)
     m_isAnnounced = false;
 }
 
+void Journal::addLeftBranch(int id, const Engine &run)
+{
+    if (!isOpen())
+        return;
+    Journal other;
+    other.m_begun = m_begun;
+    other.m_branch = id;
+    m_unstoredJournals[id] = other.wholeText(run);
+}
+
 void Journal::setBranches(const Branches &branches)
 {
     if (std::exchange(m_branch, branches.current) != branches.current)
@@ -215,11 +225,21 @@ bool Journal::announce(const Engine &next)
 {
     if (!isOpen())
         return true;
-    const auto save = [this](const QString &name, const std::string &text) {
-        const auto saved = saveJournal(name, text);
-        return saved
-               || fail(QStringLiteral("%1 cannot be written (%2)").arg(name, whyUnsaved(saved)));
-    };
+    if (!storeLeftJournals())
+        return false;
+    m_isAnnounced = save(m_directory.pendingFile(), wholeTextOf(next));
+    syncPath(m_directory.path());
+    return m_isAnnounced;
+}
+
+bool Journal::save(const QString &name, const std::string &text)
+{
+    const auto saved = saveJournal(name, text);
+    return saved || fail(QStringLiteral("%1 cannot be written (%2)").arg(name, whyUnsaved(saved)));
+}
+
+bool Journal::storeLeftJournals()
+{
     if (const auto failure =
             m_unstoredBranches ? m_directory.addBranches(*m_unstoredBranches) : std::nullopt)
         return fail(QString::fromStdString(failure->message));
@@ -233,13 +253,13 @@ bool Journal::announce(const Engine &next)
     }
     // Flush the journals of the inactive branches to disk before the current journal is replaced.
     syncPath(m_directory.path());
-    m_isAnnounced = save(m_directory.pendingFile(), wholeTextOf(next));
-    syncPath(m_directory.path());
-    return m_isAnnounced;
+    return true;
 }
 
 bool Journal::storeBranchList()
 {
+    if (!m_unstoredJournals.empty() && !storeLeftJournals())
+        return false;
     if (const auto failure =
             m_unstoredBranches ? m_directory.setBranches(*m_unstoredBranches) : std::nullopt)
         return fail(QString::fromStdString(failure->message));

@@ -41,6 +41,9 @@ public:
     /// outgoing engine `run` in memory until announce() stores it. Call setBranches() next, and
     /// then write the new engine's run with rewrite() or append().
     void leave(const Engine &run);
+    /// Takes `run` as the branch `id`, which is not the current one. Its journal is stored before
+    /// the next list of branches.
+    void addLeftBranch(int id, const Engine &run);
     /// Sets the run's branches, which the next append() or rewrite() stores.
     void setBranches(const Branches &branches);
     /// Stores the journals of the branches that were left, and writes the journal of the new engine
@@ -62,14 +65,16 @@ private:
     [[nodiscard]] std::string sealed(std::string lines, Instant now);
     [[nodiscard]] std::string wholeText(const Engine &run);
     [[nodiscard]] std::string wholeTextOf(const Engine &run) const;
+    [[nodiscard]] bool save(const QString &name, const std::string &text);
+    [[nodiscard]] bool storeLeftJournals();
     [[nodiscard]] bool storeBranchList();
     bool failToWrite(const QString &why);
     bool fail(const QString &message);
 
     RunDirectory m_directory;
     RunSetup m_begun;
-    QFile m_file;                      ///< open while all is well
-    qint64 m_size = 0;                 ///< what was written whole
+    QFile m_file;      ///< open while all is well
+    qint64 m_size = 0; ///< what was written whole
     FileStamp m_stamp;
     std::optional<WrittenMark> m_mark; ///< the seal of the last piece that holds an action
     RecordedLines m_lines;
@@ -79,8 +84,8 @@ private:
     int m_branch = 1; ///< The id of the current branch.
     /// The branch list that still has to be written to branches.ini; empty if no write is due.
     std::optional<Branches> m_unstoredBranches;
-    /// The journal texts of the branches that were left, by branch id. announce() saves each text
-    /// to its file and removes it from this map.
+    /// The journal texts of the branches that were left, by branch id. storeLeftJournals() saves
+    /// each text to its file and removes it from this map.
     std::map<int, std::string> m_unstoredJournals;
     /// True from leave() until rewrite() has written the new engine's run.
     bool m_isSwitching = false;

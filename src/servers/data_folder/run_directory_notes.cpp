@@ -16,6 +16,7 @@ constexpr QLatin1StringView kEndpoint("endpoint");
 constexpr QLatin1StringView kX("x");
 constexpr QLatin1StringView kY("y");
 constexpr QLatin1StringView kBookmarks("bookmark");
+constexpr QLatin1StringView kEntry("entry");
 constexpr QLatin1StringView kAt("at");
 constexpr QLatin1StringView kCaption("caption");
 constexpr QLatin1StringView kActions("actions");
@@ -45,6 +46,8 @@ void writeStoredBookmark(QSettings &ini, const RunBookmark &bookmark)
 {
     ini.setValue(run_notes::kAt, qlonglong{bookmark.at.micros});
     ini.setValue(run_notes::kCaption, bookmark.caption);
+    if (bookmark.entry != Index{})
+        ini.setValue(run_notes::kEntry, bookmark.entry.value);
     if (!bookmark.anchor)
         return ini.setValue(run_notes::kOnlyFlag, bookmark.isOnlyFlag);
     ini.setValue(run_notes::kActions, qulonglong{bookmark.anchor->actions});
@@ -110,6 +113,7 @@ std::vector<RunBookmark> RunDirectory::bookmarks() const
         RunBookmark &bookmark = all.emplace_back();
         bookmark.at = {ini.value(run_notes::kAt).toLongLong()};
         bookmark.caption = ini.value(run_notes::kCaption).toString();
+        bookmark.entry = Index{ini.value(run_notes::kEntry).toUInt()};
         if (ini.contains(run_notes::kBranch))
             bookmark.anchor = {ini.value(run_notes::kActions).toUInt(),
                                ini.value(run_notes::kEvents).toULongLong(),

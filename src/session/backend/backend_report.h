@@ -40,10 +40,18 @@ struct ScriptPlayOutcome {
         QString why;
         Kind kind = Kind::Skipped;
         Duration waited = {};
+        /// The name of the line's branch, or its number in the file; "" for the current branch.
+        QString branch = {};
+    };
+    /// A branch of the file that cannot be played.
+    struct LostBranch {
+        QString branch; ///< As Failure::branch; "" if the lines belong to no branch.
+        QString why;
     };
 
-    QList<RunBookmark> bookmarks;
+    QList<RunBookmark> bookmarks; ///< Those of all branches.
     std::vector<Failure> failures;
+    std::vector<LostBranch> lostBranches;
     /// True if the failures appear to be intended: the command `explore` writes such lines to show
     /// what the cluster fails to do.
     bool isExploreFinding = false;

@@ -2,6 +2,8 @@
 
 #include "model/time_text.h"
 #include "servers/cluster/folder_history.h"
+#include "session/builtin/file_branches.h"
+#include "sim/pure_engine.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -75,13 +77,17 @@ Result<Done> BuiltInBackend::startPrePlayedScenario(const Script &script)
     reportFolderNote(history.notes().join(u' '));
     if (!done)
         return done;
-    auto played = playWhole(script, makeProgressCallback());
+    auto played = playAllBranches(script, makeProgressCallback());
     if (!played)
         return played.error();
     m_initialSetup = script.setup;
     m_scriptPlayOutcome = std::make_shared<const ScriptPlayOutcome>(std::move(played->lines));
-    m_loadedHistory = LoadedHistory{played->state.engine->state.place().actions};
-    return continueFrom(played->state);
+    m_loadedHistory = std::move(played->history);
+    m_journal.setLoadedBranch(m_loadedHistory->branches.current);
+    done = continueFrom(played->current);
+    for (const auto &[id, end] : m_loadedHistory->branchEndCheckpoints)
+        m_journal.addLeftBranch(id, PureEngine(*end->engine));
+    return done;
 }
 
 Result<Done> BuiltInBackend::startRecordedRun(RecordedRun run)

@@ -149,10 +149,10 @@ public:
         ActionDigests digests(m_engine.recording(), m_engine.names());
         for (const Statement &statement : m_script.statements) {
             if (const auto *mark = statement.as<line::Bookmark>())
-                m_result.lines.bookmarks
-                    << RunBookmark{m_engine.now(), mark->text,
-                                   mark->isHere ? std::optional(digests.anchorAt(m_engine.place()))
-                                                : std::nullopt};
+                m_result.lines.bookmarks << RunBookmark{
+                    m_engine.now(), mark->text,
+                    mark->isHere ? std::optional(digests.anchorAt(m_engine.place())) : std::nullopt,
+                    false, mark->entry};
             else if (!playLine(statement))
                 return Error{"the replay was interrupted", Fault::Refused};
         }

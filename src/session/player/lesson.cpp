@@ -123,7 +123,8 @@ bool Lesson::begin(const Statement &statement, Backend &backend)
 
 void Lesson::addBookmark(const line::Bookmark &line, const Backend &backend)
 {
-    RunBookmark mark{backend.state().now, line.text, {}, m_hasOnlyFlags && !line.isHere};
+    RunBookmark mark{
+        backend.state().now, line.text, {}, m_hasOnlyFlags && !line.isHere, line.entry};
     if (const Engine *engine = backend.engine(); engine && line.isHere)
         mark.anchor = ActionDigests(engine->recording(), engine->names()).anchorAt(engine->place());
     change([&](LessonState &state) { state.bookmarks << mark; });

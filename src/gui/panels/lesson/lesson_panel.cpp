@@ -477,8 +477,7 @@ Argument LessonPanel::argumentFor(const QString &look) const
     const std::uint64_t moment = shown().moment();
     if (look == u"votes")
         return argumentOfLeader(timeline, moment, leader->id);
-    const Argument safety = argumentOfSafety(timeline, moment, at);
-    return safety.isEmpty() ? argumentOfEntry(timeline, moment, leader->id, at) : safety;
+    return argumentOfLookAt(timeline, moment, at);
 }
 
 std::vector<Index> LessonPanel::namedEntries(const ClusterView &view) const

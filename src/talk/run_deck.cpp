@@ -1,7 +1,7 @@
-#include "gui/files/run_deck.h"
+#include "talk/run_deck.h"
 
-#include "gui/base/words.h"
 #include "session/branch_course.h"
+#include "session/branch_title.h"
 
 #include <algorithm>
 #include <map>
@@ -61,13 +61,14 @@ std::vector<int> toldBranchesOf(const Snapshot &live, const std::vector<RunBookm
 }
 
 std::vector<Deck::Branch> deckBranchesOf(const Snapshot &live,
-                                         const std::vector<RunBookmark> &bookmarks)
+                                         const std::vector<RunBookmark> &bookmarks,
+                                         const std::vector<int> &told)
 {
     const Branches &branches = *live.branches;
     std::vector<Deck::Branch> all;
     std::vector<BranchCourse> courses;
     ShownBookmarks toldBookmarks;
-    for (const int id : toldBranchesOf(live, bookmarks)) {
+    for (const int id : told) {
         BranchCourse course = courseOf(live, id);
         Deck::Branch branch{course.timeline, course.violations};
         branch.name = branchTitle(*branches.find(id));
@@ -77,7 +78,7 @@ std::vector<Deck::Branch> deckBranchesOf(const Snapshot &live,
                 branch.parting = {earlier, point};
         const ShownBookmarks own = newBookmarksIn(course, branches, bookmarks, toldBookmarks);
         for (const ShownBookmark &one : own)
-            branch.bookmarks.push_back({one.place->point(), one.mark.caption});
+            branch.bookmarks.push_back({one.place->point(), one.mark.caption, one.mark.entry});
         toldBookmarks += own;
         all.push_back(std::move(branch));
         courses.push_back(std::move(course));

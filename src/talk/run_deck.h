@@ -13,9 +13,10 @@ namespace flotilla {
 [[nodiscard]] std::vector<int> toldBranchesOf(const Snapshot &live,
                                               const std::vector<RunBookmark> &bookmarks);
 
-/// Returns the branches of toldBranchesOf() for a deck. A branch continues from the earlier one
-/// with which it shares the most, so that the deck tells each step once.
+/// Returns the branches `told`, a result of toldBranchesOf(), for a deck. A branch continues from
+/// the earlier one with which it shares the most, so that the deck tells each step once.
 [[nodiscard]] std::vector<Deck::Branch> deckBranchesOf(const Snapshot &live,
-                                                       const std::vector<RunBookmark> &bookmarks);
+                                                       const std::vector<RunBookmark> &bookmarks,
+                                                       const std::vector<int> &told);
 
 } // namespace flotilla
