@@ -171,7 +171,7 @@ void noteTextOfPdf(const QTextDocument &document)
 {
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
         if (const QString letters = block.text(); !isPlainAscii(letters))
-            for (const QGlyphRun &run : block.layout()->glyphRuns())
+            for (const QGlyphRun &run : block.layout()->glyphRuns(0, block.length()))
                 noteRadicals(run.rawFont(), letters);
 }
 

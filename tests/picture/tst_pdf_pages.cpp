@@ -1,5 +1,6 @@
 #include "formats/files/held_files.h"
 #include "picture/ink_sheet.h"
+#include "picture/pdf_pages.h"
 #include "picture/slides/slide_painter.h"
 #include "sim/run.h"
 
@@ -8,6 +9,7 @@
 #include <QPainter>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTextDocument>
 
 using namespace flotilla;
 using namespace flotilla::test;
@@ -41,6 +43,22 @@ private Q_SLOTS:
         const QByteArray pdf = pdfWithTitle(QStringLiteral("日志一页"));
         for (const char *character : {"<65E5>", "<5FD7>", "<4E00>", "<9875>"})
             QVERIFY2(pdf.contains(character), character);
+    }
+
+    /// A sheet is made of rich text.
+    void chineseRichTextIsNotMadeOfRadicals()
+    {
+        if (QFontDatabase::families(QFontDatabase::SimplifiedChinese).isEmpty())
+            QSKIP("This applies only with a Chinese font.");
+        QTextDocument document;
+        document.setHtml(QStringLiteral("<table><tr><td><b>日志</b><br>一页</td></tr></table>"));
+        const auto pdf = pdfOfPages({}, {300, 100}, 1, [&](QPainter &painter, int) {
+            document.drawContents(&painter);
+            noteTextOfPdf(document);
+            return true;
+        });
+        for (const char *character : {"<65E5>", "<5FD7>", "<4E00>", "<9875>"})
+            QVERIFY2(pdf.value_or(QByteArray()).contains(character), character);
     }
 
     void anEmojiIsOneImage()
