@@ -96,6 +96,8 @@ std::vector<RunBookmark> bookmarksOfOrdinaryLines(const Snapshot &live,
 
 QString savedBranchLinesOf(const Snapshot &live, const std::vector<RunBookmark> &bookmarks)
 {
+    if (!live.actions || !live.branches)
+        return {};
     const Branches &branches = *live.branches;
     const auto positionOf = [&branches](int id) {
         return static_cast<std::size_t>(std::ranges::find(branches.all, id, &BranchFacts::id)

@@ -86,7 +86,7 @@ private Q_SLOTS:
             });
             QVERIFY(story.contains(u"crashes"));
             QCOMPARE(story.contains(u"forced"), !isLesson);
-            QCOMPARE(story.contains(u"2 messages from S1"), !isLesson);
+            QCOMPARE(story.contains(u"Its messages are lost."), !isLesson);
         }
     }
 

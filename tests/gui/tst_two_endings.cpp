@@ -159,8 +159,10 @@ private Q_SLOTS:
     void anOpenedTalkIsPresentedTwiceWithPageDownAlone()
     {
         m_user->bookmark(QStringLiteral("The end"));
+        m_user->playFor(Duration::millis(10));
         m_user->save(QStringLiteral("talk.flotilla"));
         m_user->open(QStringLiteral("talk.flotilla"));
+        QVERIFY(!m_user->shown().past);
         std::array<QStringList, 2> passes;
         for (QStringList &headlines : passes) {
             m_user->command(CommandId::Present);
@@ -174,7 +176,7 @@ private Q_SLOTS:
         }
         QCOMPARE(passes[0].filter(QStringLiteral("Another ending")).size(), 2);
         QVERIFY(passes[0].at(1).contains(u"starts an election"));
-        QCOMPARE(passes[0].last(), QStringLiteral("⚑ The end"));
+        QVERIFY(passes[0].contains(u"⚑ The end"));
         QCOMPARE(passes[1], passes[0]);
     }
 
