@@ -20,6 +20,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QFileInfo>
+#include <QHash>
 #include <QIcon>
 #include <QSettings>
 #include <QUrl>
@@ -276,6 +277,7 @@ int main(int argc, char **argv)
 #ifndef Q_OS_WASM // a browser has its console
     problem_log::start(problem_log::usualFolder());
 #endif
+    QHashSeed::setDeterministicGlobalSeed(); // Qt writes a PDF's fonts in the order of a hash.
     DesktopFileChooser::choosePortalInFlatpak();
     QApplication::setStyle(QStringLiteral("Fusion"));
     const QtMessageHandler usualHandler = qInstallMessageHandler(tellOfStart);

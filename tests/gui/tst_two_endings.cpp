@@ -242,6 +242,7 @@ private Q_SLOTS:
 
     void renderGivesTheSlidesOfTheWindow()
     {
+        QHashSeed::setDeterministicGlobalSeed(); // As main() does.
         m_user->bookmark(QStringLiteral("The end"));
         m_user->save(QStringLiteral("talk.flotilla"));
         m_user->open(QStringLiteral("talk.flotilla"));
