@@ -94,7 +94,7 @@ void StageController::showFrame(const Snapshot &snapshot)
     std::vector<Index> named = m_narrator->entriesOfBookmark();
     if (snapshot.view && named.empty())
         named = m_lessonPanel->namedEntries(*snapshot.view);
-    m_canvas->setNamedEntries(std::move(named));
+    m_canvas->setNamedEntries(named);
     m_canvas->setTermColumns(
         isDemonstration(snapshot) || m_lessonPanel->showsTerms() ? kDemoTermColumns : 0);
     // The session usually waits for snapshotShown() before it sends another frame. That signal
