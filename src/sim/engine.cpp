@@ -105,8 +105,9 @@ void Engine::beginStory(const Timeline &before)
     if (!m_recorder)
         return;
     const auto lastSaved = [this](NodeId id) { return lastSavedBy(id); };
+    const auto messages = [this] { return inFlight(); };
     const Chronicler::Scene scene{m_run.names,   m_run.servers,      m_run.clients, m_run.links,
-                                  m_run.options, m_run.setup.voters, lastSaved};
+                                  m_run.options, m_run.setup.voters, lastSaved,     messages};
     if (!before.isEmpty()) {
         m_chronicler = std::make_unique<Chronicler>(scene, before, m_recorder->moment() - 1);
         return;

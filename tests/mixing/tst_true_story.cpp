@@ -129,7 +129,7 @@ private Q_SLOTS:
         }
         qInfo("%lld facts were judged; %lld followed a forgery or two entries of one name", judged,
               unjudged);
-        qInfo("%lld sentences that blame someone were judged", sentences);
+        qInfo("%lld sentences that blame someone or explain a wait were judged", sentences);
         for (const QByteArray &fault : faults.split('\n'))
             if (!fault.isEmpty())
                 qWarning("%s", fault.constData());

@@ -58,6 +58,8 @@ GoldenStory otherSteps(const Timeline &timeline)
     const std::vector<std::pair<NodeId, FactBody>> facts{
         {{}, GenericAction{GenericAction::Kind::Other, "compact S1", true}},
         {{}, GenericAction{GenericAction::Kind::Drop, "drop all", false, 1}},
+        {{}, GenericAction{GenericAction::Kind::Other, "dup", true, 1}},
+        {{}, GenericAction{GenericAction::Kind::Other, "delay by=20ms", true, 2}},
         {server, Health{Health::Change::StopsReplying}},
         {server, Health{Health::Change::RepliesAgain}},
         {Names::clientId(0), Answered{{"x=1"}, Answered::Kind::Unconfirmed}}};

@@ -43,6 +43,7 @@ class Blame:
         self.leaders: dict[str, str] = {}  # whose entries or heartbeats each server last received
         self.elected: dict[str, int] = {}  # the last term that each server has won
         self.save_begins: dict[str, int] = {}
+        self.saving: set[str] = set()
         self.damaged: set[str] = set()
         self.votes: dict[tuple[str, int], set[str]] = defaultdict(set)  # received, by candidate and term
         self.dropped: dict[int, list[tuple[Json, str]]] = defaultdict(list)  # requests and votes with the reason
@@ -62,7 +63,9 @@ class Blame:
                 for fact in step["facts"]
                 if (fact["kind"], fact.get("term")) == ("candidate", int(started[1])) and fact["server"] in actors
             ]
-            facts = [fact for fact in facts if fact["kind"] == "notElected" and [fact["server"]] == actors]
+            facts = [fact for fact in facts if fact["kind"] in ("notElected", "stall") and [fact.get("server")] == actors]
+            if any(fact["kind"] == "stall" for fact in facts):  # the first try of a summary step
+                facts = [fact for fact in facts if fact["kind"] == "stall"]
             facts += candidacies[:1]
             if len(candidacies) > 1:
                 self.shared_steps.add(candidacies[0]["t"])
@@ -108,6 +111,9 @@ class Blame:
         event = line["ev"]
         if save := line.get("disk", {}).get("save"):
             self.save_begins[node] = save["begin"]
+            self.saving.add(node)
+        elif "disk" in line:
+            self.saving.discard(node)
         if event == "becomeLeader":
             self.elected[node] = line["st"]["currentTerm"]
         elif event == "damage":

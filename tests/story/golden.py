@@ -197,6 +197,20 @@ class Stories(unittest.TestCase):
         self.assertIn("false reason", plant("unsent-votes-do-not-count", "notElected", reason="outvoted"))
         self.assertIn("false behind", plant("snapshot-in-chunks", "giveUp", behind=False))
 
+    def test_the_referee_finds_planted_sentences(self) -> None:
+        for name, right, wrong in (
+            ("one-late-message", "one AppendEntries from S1 to S2 by", "messages by"),
+            ("one-late-message", "one AppendEntries from S1 to S2 by", "one AppendEntries from S1 to S3 by"),
+            ("one-late-message", "duplicates one AppendEntries", "duplicates 2 messages"),
+            ("split-beside-a-blocked-voter", "The votes of term 2 were split", "In term 2, S1 did not save in time"),
+            ("split-beside-a-blocked-voter", "votes of term 2 were split", "votes of term 1 were split"),
+            ("leader-saves-last", "S1 is still saving its own copy", "S1 waits for confirmations"),
+            ("leader-saves-last", ", without the leader's copy", ""),
+        ):
+            with self.subTest(wrong):
+                steps = lines_of(output(name, "--story", "--json").replace(right, wrong))
+                self.assertIn("refuted", " ".join(faults(name, steps)))
+
     def test_a_text_that_looks_like_a_call_is_told_as_text(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder, "text.flotilla")

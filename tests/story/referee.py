@@ -18,6 +18,7 @@ from pathlib import Path
 from blame import Blame
 from traced_cluster import Ambiguous, Json
 from truths import Truth, Witness
+from waits import Waits
 
 
 @dataclass
@@ -25,7 +26,7 @@ class Verdict:
     faults: list[str] = field(default_factory=list)
     judged: int = 0
     unjudged: int = 0  # facts after the trace has become ambiguous
-    sentences: int = 0  # those that blame someone, and were judged
+    sentences: int = 0  # those that blame someone or explain a wait, and were judged
 
 
 def lines_of(text: str) -> list[Json]:
@@ -56,13 +57,15 @@ def judge(trace: list[Json], story: list[Json], starts_cut: bool = False, timeou
         witness.cluster.timeouts.update(zip(witness.cluster.states, timeouts, strict=False))
         truths, allowed = witness.truths, witness.allowed
         blame = Blame(witness.cluster, witness.ballots, story)
+        waits = Waits(witness, blame, story)
         verdict.faults = blame.faults
         for line in trace[1:]:
             end = line["t"]
+            waits.take(line)
             blame.take(line)
             witness.take(line)
             blame.follow_hold_ups()
-            verdict.sentences = blame.judged
+            verdict.sentences = blame.judged + waits.judged
         end = math.inf
     except Ambiguous:
         pass

@@ -64,8 +64,12 @@ PrintedLines LiveStory::newLines(Backend &backend, bool includesOpenStep)
     PrintedLines lines;
     for (; m_nextStep < story.stepCount(); ++m_nextStep) {
         const StoryStep step = story.step(m_nextStep);
-        const bool isOpen = m_nextStep + 1 == story.stepCount()
-                            && timeline.frontier() - step.last().at < kStepStaysOpenFor;
+        // The caption of a summary step of elections changes when its second try begins.
+        const bool mayStillWin = step.first().as<fact::FailedRetries>()
+                                 && step.first().who.isServer() && step.secondTryMoment == 0;
+        const bool isOpen =
+            m_nextStep + 1 == story.stepCount()
+            && (timeline.frontier() - step.last().at < kStepStaysOpenFor || mayStillWin);
         if (isOpen && !includesOpenStep)
             break;
         const Telling captionContext{.isLedgerBehind = !backend.realParts().hasAllRows(),

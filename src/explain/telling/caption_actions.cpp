@@ -73,11 +73,6 @@ News scriptedActionNews(const ActionLine &line)
 {
     if (line.verb == "timers" || line.verb == "settle" || line.verb == "advance")
         return timerActionNews(line);
-    if (line.verb == "dup")
-        return {phrase("News", "The network duplicates a message.")};
-    if (line.verb == "delay")
-        return {phrase("News", "The network delays messages by %1.")
-                    .arg(settingValueWords({}, line.option("by")))};
     if (line.verb == "inject")
         return {phrase("News", "A made-up %2 reaches %1.").arg(line.word(0), line.word(1))};
     if (line.verb == "persist")
@@ -128,19 +123,34 @@ std::string singleOption(const ActionLine &line, std::string_view name)
     return value.contains(',') ? std::string() : value;
 }
 
-/// Returns the words for the only message that `drop`, with the text `line`, has dropped.
-std::string oneMessageWords(const fact::GenericAction &drop, const ActionLine &line)
+/// Returns the words for the only message that `acted`, with the text `line`, has affected.
+std::string oneMessageWords(const fact::GenericAction &acted, const ActionLine &line)
 {
     using MessageContent = fact::GenericAction::MessageContent;
     std::string type = singleOption(line, "type");
-    if (drop.messageContent == MessageContent::Heartbeats)
+    if (acted.messageContent == MessageContent::Heartbeats)
         type = phrase("Words", "heartbeat");
-    else if (drop.messageContent == MessageContent::Entries)
+    else if (acted.messageContent == MessageContent::Entries)
         type = AppendEntries::kName;
     return type.empty() ? phrase("News", "one message") : phrase("News", "one %1").arg(type);
 }
 
 } // namespace
+
+/// Returns words such as "one AppendEntries from S1 to S2" or "3 messages".
+std::string CaptionWriter::affectedMessagesWords(const fact::GenericAction &acted) const
+{
+    const ActionLine line(acted.text);
+    std::string what = acted.messageCount == 1
+                           ? oneMessageWords(acted, line)
+                           : phrase("News", "%1 messages").arg(numeral(acted.messageCount));
+    if (!acted.sender.isServer())
+        return what;
+    if (const std::string receiver = singleOption(line, "to");
+        acted.messageCount == 1 && !receiver.empty())
+        return phrase("News", "%1 from %2 to %3").arg(what, name(acted.sender), receiver);
+    return phrase("News", "%1 from %2").arg(what, name(acted.sender));
+}
 
 News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) const
 {
@@ -163,19 +173,11 @@ News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) cons
     if (all.messageContent == MessageContent::Votes && all.sender.isServer())
         return {phrase("News", "The vote of %1 is dropped.").arg(name(all.sender)),
                 phrase("News", "A vote counts only if it arrives.")};
-    const ActionLine line(last.text);
-    std::string what = all.messageCount == 1
-                           ? oneMessageWords(all, line)
-                           : phrase("News", "%1 messages").arg(numeral(all.messageCount));
-    if (const std::string receiver = singleOption(line, "to");
-        all.sender.isServer() && all.messageCount == 1 && !receiver.empty())
-        what = phrase("News", "%1 from %2 to %3").arg(what, name(all.sender), receiver);
-    else if (all.sender.isServer())
-        what = phrase("News", "%1 from %2").arg(what, name(all.sender));
     const bool isYours =
         (all.isByUser || m_captionOptions.isScriptYours) && !m_captionOptions.isForOthers;
-    News news{(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
-                  .arg(what)};
+    const Phrase title =
+        isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1.");
+    News news{title.arg(affectedMessagesWords(all))};
     if (all.isSenderDown && all.sender.isServer())
         news.detail = phrase("News", "%1 is down, and cannot send again.").arg(name(all.sender));
     else if (all.messageContent == MessageContent::Entries && !all.isSenderDown)
@@ -191,6 +193,14 @@ News CaptionWriter::captionFor(const fact::GenericAction &acted) const
         acted.textWithoutUnchangedOptions.empty() ? acted.text : acted.textWithoutUnchangedOptions;
     const ActionLine line(text);
     const bool isYours = acted.isByUser && !m_captionOptions.isForOthers;
+    if (line.verb == "dup")
+        return {(isYours ? phrase("News", "You duplicate %1.")
+                         : phrase("News", "The network duplicates %1."))
+                    .arg(affectedMessagesWords(acted))};
+    if (line.verb == "delay")
+        return {(isYours ? phrase("News", "You delay %1 by %2.")
+                         : phrase("News", "The network delays %1 by %2."))
+                    .arg(affectedMessagesWords(acted), settingValueWords({}, line.option("by")))};
     News news = isYours               ? newsOfAction(text)
                 : acted.keepsSettings ? keptSettingsNews(line)
                                       : scriptedActionNews(line);

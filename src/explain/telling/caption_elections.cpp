@@ -160,19 +160,23 @@ std::string CaptionWriter::withSavingCandidates(const std::string &detail) const
     return followedBy(detail, words.arg(names(saving)));
 }
 
-News CaptionWriter::captionFor(const fact::StartedElection &candidacy) const
+std::string CaptionWriter::candidacyTitle(Term term, bool isPreVote) const
 {
     const Phrase title =
-        candidacy.isPreVote
-            ? singularOrPlural(phrase("News", "%1 asks whether it could win term %2."),
-                               phrase("News", "%1 ask whether they could win term %2."))
-            : singularOrPlural(phrase("News", "%1 starts an election for term %2."),
-                               phrase("News", "%1 start elections for term %2."));
+        isPreVote ? singularOrPlural(phrase("News", "%1 asks whether it could win term %2."),
+                                     phrase("News", "%1 ask whether they could win term %2."))
+                  : singularOrPlural(phrase("News", "%1 starts an election for term %2."),
+                                     phrase("News", "%1 start elections for term %2."));
+    return title.arg(actorNames(), numeral(term));
+}
+
+News CaptionWriter::captionFor(const fact::StartedElection &candidacy) const
+{
     const std::string forced = mentionsForcedTimeout(candidacy)
                                    ? singularOrPlural(phrase("News", "Its timeout is forced."),
                                                       phrase("News", "Their timeouts are forced."))
                                    : std::string();
-    return {title.arg(actorNames(), numeral(candidacy.term)),
+    return {candidacyTitle(candidacy.term, candidacy.isPreVote),
             withSavingCandidates(followedBy(forced, reasonOf(candidacy)))};
 }
 
@@ -299,6 +303,19 @@ std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
                                         : phrase("News", "A server has one vote per term."));
 }
 
+/// Returns the rule for a refused candidate, if this is the first step that has only such refusals.
+std::string CaptionWriter::refusedCandidateWords() const
+{
+    const auto leavesWaiting = [](const StoryFact *each) {
+        return std::get<fact::Voted>(each->body).leavesCandidateWaiting();
+    };
+    if (m_captionOptions.isLesson || !std::ranges::all_of(m_titleFacts, leavesWaiting)
+        || !std::get<fact::Voted>(m_titleFacts.front()->body).isFirstRefusal)
+        return {};
+    return phrase("News", "%1 stays a candidate until a leader or a timer ends that.")
+        .arg(name(std::get<fact::Voted>(m_titleFacts.back()->body).candidate));
+}
+
 News CaptionWriter::captionFor(const fact::Voted &last) const
 {
     const NodeSet chosen = NodeSet::first(m_names.servers.size()).where([this](NodeId candidate) {
@@ -322,7 +339,8 @@ News CaptionWriter::captionFor(const fact::Voted &last) const
                                             : phrase("News", "%2 gets no vote from %1.");
         const StoryFact *refusal = refusalOf(last.candidate);
         return {title.arg(names(votersOf(last.candidate, false)), name(last.candidate)),
-                refusal ? voteRefusalWords(*refusal) : std::string()};
+                followedBy(refusal ? voteRefusalWords(*refusal) : std::string(),
+                           refusedCandidateWords())};
     }
     const NodeId candidate = firstServerOf(chosen);
     const NodeSet voters = votersOf(candidate, true);
@@ -392,7 +410,9 @@ std::string CaptionWriter::reasonOf(const fact::Yielded &yielded) const
         return phrase("News", "A message from %1 has the higher term %2.")
             .arg(name(yielded.sender), numeral(yielded.newTerm));
     case Cause::Leader:
-        return phrase("News", "%1 has won term %2.")
+        return (yielded.wasPreCandidate
+                    ? phrase("News", "A message from the leader %1 has arrived.")
+                    : phrase("News", "%1 has won term %2."))
             .arg(name(yielded.sender), numeral(yielded.term));
     case Cause::NoQuorum:
         return reasonForNoAnswer(yielded.holdUp,

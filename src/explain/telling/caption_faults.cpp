@@ -3,6 +3,7 @@
 #include "explain/telling/caption_writer.h"
 
 #include <algorithm>
+#include <map>
 
 namespace flotilla {
 
@@ -26,6 +27,25 @@ std::string lostStateNoun(const fact::LostState &lostState)
     return newContentWords(after, before);
 }
 
+std::string lossSentenceOf(const fact::LostState &lostState, const std::string &who)
+{
+    using Cause = fact::LostState::Cause;
+    const auto words = [&](const Phrase &sentence) {
+        return sentence.arg(who, lostStateNoun(lostState));
+    };
+    switch (lostState.cause) {
+    case Cause::Unsaved:
+        return words(phrase("News", "%1 loses %2, not yet saved."));
+    case Cause::WriteCache:
+        return words(phrase("News", "%1 loses %2 with the disk's cache."));
+    case Cause::DisabledRule:
+        return words(phrase("News", "A rule is off: %1 loses %2."));
+    case Cause::Damage:
+        break;
+    }
+    return words(phrase("News", "%1 loses %2."));
+}
+
 /// Returns the server that a new partition isolates. The partition must have two sides: that
 /// server, and two or more others. Returns an empty set otherwise, or if that server alone is a
 /// majority.
@@ -47,34 +67,36 @@ bool lacksMajority(const fact::FailedRetries &failedRetries)
 
 } // namespace
 
-/// Returns a sentence on the state that the servers of this step have lost, or "" if the step has
-/// no loss to report.
+/// Returns sentences on the state that the servers of this step have lost, or "" if the step has no
+/// loss to report. Servers with the same loss share a sentence.
 std::string CaptionWriter::lostStateWords() const
 {
-    using Cause = fact::LostState::Cause;
-    const auto *lostState = m_step.find<fact::LostState>();
-    if (lostState == nullptr)
-        return {};
-    NodeSet losers;
+    constexpr std::size_t kMostSentences = 2;
+    std::map<NodeId, const fact::LostState *> losses;
     for (const StoryFact &one : m_step.facts)
-        if (one.as<fact::LostState>())
-            losers.insert(one.who);
-    if (losers.size() > 1)
-        return phrase("News", "%1 lose a part of their state.").arg(names(losers));
-    const auto words = [&](const Phrase &sentence) {
-        return sentence.arg(names(losers), lostStateNoun(*lostState));
-    };
-    switch (lostState->cause) {
-    case Cause::Unsaved:
-        return words(phrase("News", "%1 loses %2, not yet saved."));
-    case Cause::WriteCache:
-        return words(phrase("News", "%1 loses %2 with the disk's cache."));
-    case Cause::DisabledRule:
-        return words(phrase("News", "A rule is off: %1 loses %2."));
-    case Cause::Damage:
-        break;
+        if (const auto *lostState = one.as<fact::LostState>(); lostState && one.isCaptioned())
+            losses[one.who] = lostState;
+    std::vector<std::string> sentences;
+    NodeSet told;
+    for (const auto &[id, lostState] : losses) {
+        if (told.contains(id))
+            continue;
+        const std::string loss = lossSentenceOf(*lostState, {});
+        const NodeSet alike = NodeSet::first(m_names.servers.size()).where([&](NodeId other) {
+            return losses.contains(other) && lossSentenceOf(*losses.at(other), {}) == loss;
+        });
+        told = told | alike;
+        sentences.push_back(alike.size() == 1
+                                ? lossSentenceOf(*lostState, name(id))
+                                : capitalised(lossSentenceOf(
+                                    *lostState, phrase("News", "each of %1").arg(names(alike)))));
     }
-    return words(phrase("News", "%1 loses %2."));
+    if (sentences.size() > kMostSentences)
+        return phrase("News", "%1 lose a part of their state.").arg(names(told));
+    std::string words;
+    for (const std::string &sentence : sentences)
+        words = followedBy(words, sentence);
+    return words;
 }
 
 /// Returns a sentence on the lost votes of this step that had never left their servers, or "".
@@ -301,7 +323,8 @@ std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetrie
 }
 
 /// Returns the title of a summary step, which stands for repeated failed elections or requests. The
-/// latest try has only just begun, so the wording must stay true even if that try succeeds.
+/// latest try has only just begun, so the wording must stay true even if that try succeeds. A
+/// first try that may win is told as the start of its election.
 std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) const
 {
     using Cause = fact::FailedRetries::Cause;
@@ -317,7 +340,9 @@ std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) con
     if (lacksMajority(failedRetries))
         return phrase("News", "No candidate can win.");
     if (failedRetries.cause != Cause::CutOff && failedRetries.cause != Cause::LeaderExists)
-        return phrase("News", "No candidate has won yet.");
+        return m_step.secondTryMoment > 0
+                   ? std::string(phrase("News", "No candidate has won yet."))
+                   : candidacyTitle(failedRetries.triedTerm, failedRetries.isPreVote);
     // Refer to the candidate's whole side of the partition, because the step also counts the tries
     // of those that start an election later.
     if (failedRetries.cause == Cause::CutOff
@@ -381,6 +406,8 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
                 return reasonOf(*sent);
         break;
     case Cause::NoWinner:
+        if (m_step.secondTryMoment == 0) // Otherwise the title says this.
+            return phrase("News", "No candidate has won yet.");
         break;
     }
     return {};

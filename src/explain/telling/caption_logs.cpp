@@ -12,6 +12,12 @@ std::string olderTermRuleWords()
     return phrase("News", "Copies alone cannot commit an older term's entry.");
 }
 
+std::string secondSnapshotWords(const std::string &leader, Index last)
+{
+    return phrase("News", "%1 has dropped further entries, up to %2, since it sent the last one.")
+        .arg(leader, numeral(last));
+}
+
 } // namespace
 
 std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
@@ -88,6 +94,8 @@ std::string CaptionWriter::reasonOf(const fact::Stored &stored) const
         return olderTermRuleWords();
     if (std::ranges::all_of(m_titleFacts, isResent))
         return phrase("News", "%1 has sent it again after a loss.").arg(name(stored.leader));
+    if (stored.isLeaderSaving)
+        return phrase("News", "%1 is still saving its own copy.").arg(name(stored.leader));
     return onlyIfStatingGeneralRule(
         phrase("News", "%1 waits for confirmations.").arg(name(stored.leader)));
 }
@@ -156,20 +164,24 @@ std::string CaptionWriter::reasonOf(const fact::Committed &commit) const
             .arg(actorName(), commandNoun(commit.learnedCommand.asCommand()));
     if (commit.countsNoop && commit.commandCount == 0)
         return onlyIfStatingGeneralRule(phrase("News", "A leader begins with this empty entry."));
+    const bool lacksLeader = !commit.countedServers.contains(m_titleFacts.back()->who);
     if (commit.countedServers.empty()
-        || !(statesGeneralRule() || commit.quorum.members().isJoint()))
+        || !(statesGeneralRule() || commit.quorum.members().isJoint() || lacksLeader))
         return {};
     const std::string count = serverCountWords(commit.quorum, commit.countedServers);
     if (!commit.downVoters.empty() && (commit.downVoters & commit.countedServers).empty()
-        && commit.quorum.newVoters.empty())
+        && commit.quorum.newVoters.empty() && !lacksLeader)
         return phrase("News", "%1 are enough, even with %2 down.")
             .arg(count, names(commit.downVoters));
+    const std::string confirmed =
+        (lacksLeader ? phrase("News", "%1 confirmed it, without the leader's copy.")
+                     : phrase("News", "%1 confirmed it."))
+            .arg(count);
     if (m_step.find<fact::Appended>() != nullptr) // The joint configuration was just committed.
-        return followedBy(phrase("News", "%1 confirmed it.").arg(count),
-                          phrase("News", "%1 appends the new one.").arg(actorName()));
+        return followedBy(confirmed, phrase("News", "%1 appends the new one.").arg(actorName()));
     const bool isWritten =
         commit.isInLedger && !m_captionOptions.isLedgerBehind && statesGeneralRule();
-    return followedBy(phrase("News", "%1 confirmed it.").arg(count),
+    return followedBy(confirmed,
                       isWritten ? phrase("News", "It is in leader_logs.db.") : std::string());
 }
 
@@ -349,14 +361,19 @@ News CaptionWriter::captionFor(const fact::ReceivingSnapshot &receiving) const
 {
     return {phrase("News", "%1 begins to receive a snapshot from %2.")
                 .arg(actorName(), name(receiving.leader)),
-            phrase("News", "It covers the log up to entry %1, and comes in chunks.")
-                .arg(numeral(receiving.index))};
+            receiving.followsOlderOne
+                ? secondSnapshotWords(name(receiving.leader), receiving.index)
+                : phrase("News", "It covers the log up to entry %1, and comes in chunks.")
+                      .arg(numeral(receiving.index))};
 }
 
 News CaptionWriter::captionFor(const fact::InstalledSnapshot &installed) const
 {
     const Phrase title = installed.isSaving ? phrase("News", "%1 is saving a snapshot from %2.")
                                             : phrase("News", "%1 installs a snapshot from %2.");
+    if (installed.followsOlderOne && installed.uncommittedTo == Index{})
+        return {title.arg(actorName(), name(installed.leader)),
+                secondSnapshotWords(name(installed.leader), installed.index)};
     return {
         title.arg(actorName(), name(installed.leader)),
         installed.uncommittedTo == Index{}

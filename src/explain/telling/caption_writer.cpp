@@ -83,7 +83,9 @@ News CaptionWriter::write() const
     else if (const auto *breach = m_step.find<fact::RuleBreach>())
         news.detail = ruleBreachWords(*breach);
     else if (fromFormerLeader != nullptr && !losesEntries)
-        news.detail = phrase("News", "%1 sent the message while it still led.")
+        news.detail = (last.as<fact::Yielded>() && !last.as<fact::Yielded>()->wasLeader
+                           ? phrase("News", "A message from the former leader %1 has arrived.")
+                           : phrase("News", "%1 sent the message while it still led."))
                           .arg(name(fromFormerLeader->leader));
     news.title = followedBy(concessionWords(), news.title);
     return news;

@@ -96,6 +96,8 @@ private:
         return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
                && !m_captionOptions.isLesson;
     }
+    [[nodiscard]] std::string candidacyTitle(Term term, bool isPreVote) const;
+    [[nodiscard]] std::string refusedCandidateWords() const;
     [[nodiscard]] std::string unreachableWords(const fact::StartedElection &last) const;
     [[nodiscard]] std::string lostVoteWords() const;
     [[nodiscard]] std::string withSavingCandidates(const std::string &detail) const;
@@ -171,6 +173,7 @@ private:
     // caption_actions.cpp
     [[nodiscard]] News captionFor(const fact::GenericAction &acted) const;
     [[nodiscard]] News droppedMessagesCaption(const fact::GenericAction &last) const;
+    [[nodiscard]] std::string affectedMessagesWords(const fact::GenericAction &acted) const;
 
     const StoryStep &m_step;
     const Timeline &m_timeline;

@@ -15,13 +15,16 @@ namespace {
 void clearFinishedSaves(StoryStep &step, const Timeline &timeline, std::uint64_t moment)
 {
     for (StoryFact &one : step.facts) {
-        const auto isUnsaved = [&](Index at) {
-            return placeOf(timeline.at(moment).servers[one.who.value], at) > EntryPlace::Cache;
+        const auto isUnsaved = [&](NodeId server, Index at) {
+            return placeOf(timeline.at(moment).servers[server.value], at) > EntryPlace::Cache;
         };
-        if (auto *stored = std::get_if<fact::Stored>(&one.body))
-            stored->isSaving = stored->isSaving && isUnsaved(stored->entry.index);
-        else if (auto *caughtUp = std::get_if<fact::CaughtUp>(&one.body))
-            caughtUp->isSaving = caughtUp->isSaving && isUnsaved(caughtUp->to);
+        if (auto *stored = std::get_if<fact::Stored>(&one.body)) {
+            stored->isSaving = stored->isSaving && isUnsaved(one.who, stored->entry.index);
+            stored->isLeaderSaving =
+                stored->isLeaderSaving && isUnsaved(stored->leader, stored->entry.index);
+        } else if (auto *caughtUp = std::get_if<fact::CaughtUp>(&one.body)) {
+            caughtUp->isSaving = caughtUp->isSaving && isUnsaved(one.who, caughtUp->to);
+        }
     }
 }
 

@@ -47,6 +47,16 @@ double momentSeconds(Duration distance)
     return distance == Duration{} ? 0 : std::clamp(secondsOf(distance) / kNormalSpeed, 0.25, 0.8);
 }
 
+/// Returns `step` with its second try, which may have begun since its caption has appeared.
+StoryStep withSecondTry(StoryStep step, const RunStory &story)
+{
+    if (step.first().as<fact::FailedRetries>() && step.secondTryMoment == 0
+        && step.number < story.stepCount())
+        if (const RetryCount *count = story.retryCountOf(step.number))
+            step.secondTryMoment = count->secondMoment;
+    return step;
+}
+
 } // namespace
 
 StepClock::HeadlineText StepClock::headlineTextOf(const Timeline &timeline, StoryStep step) const
@@ -267,8 +277,10 @@ std::uint64_t StepClock::momentIn(const Timeline &timeline, std::uint64_t earlie
 
 News StepClock::news(const Timeline &timeline, Telling captionOptions) const
 {
-    News told = m_shownHeadline.step ? newsOf(*m_shownHeadline.step, timeline, captionOptions)
-                                     : m_shownHeadline.notice;
+    News told = m_shownHeadline.step
+                    ? newsOf(withSecondTry(*m_shownHeadline.step, timeline.story()), timeline,
+                             captionOptions)
+                    : m_shownHeadline.notice;
     told.steps = m_shownHeadline.steps;
     return told;
 }

@@ -139,6 +139,8 @@ StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step, std::uint64_t 
         step.facts.pop_back();
     if (step.failedTries > 0 && timeline.story().stepsUpTo(moment) <= step.number + 1)
         step.failedTries = 0; // The count appears only once the next step has begun.
+    if (step.secondTryMoment > moment)
+        step.secondTryMoment = 0;
     return step;
 }
 

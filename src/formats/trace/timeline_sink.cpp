@@ -193,23 +193,28 @@ void TimelineSink::readOptions()
         m_optionsByServer.push_back(m_traceFold.rules().optionsAt(server.id));
 }
 
+std::vector<MessageView> TimelineSink::inFlight() const
+{
+    std::vector<MessageView> messages;
+    for (const auto &[id, message] : m_traceFold.inFlight()) {
+        messages.push_back(message);
+        messages.back().arrives = m_arrivalTimeOf(id, message.sent);
+    }
+    return messages;
+}
+
 RunFacts TimelineSink::facts()
 {
     readOptions();
-    RunFacts facts{m_momentTime,
-                   m_lastSeq,
-                   m_traceFold.lastId(),
-                   m_traceFold.names(),
-                   m_traceFold.servers(),
-                   m_traceFold.clients(),
-                   m_links,
-                   m_optionsByServer,
-                   {}};
-    for (const auto &[id, message] : m_traceFold.inFlight()) {
-        facts.inFlight.push_back(message);
-        facts.inFlight.back().arrives = m_arrivalTimeOf(id, message.sent);
-    }
-    return facts;
+    return {m_momentTime,
+            m_lastSeq,
+            m_traceFold.lastId(),
+            m_traceFold.names(),
+            m_traceFold.servers(),
+            m_traceFold.clients(),
+            m_links,
+            m_optionsByServer,
+            inFlight()};
 }
 
 /// Ends the current moment, if there is one, and records it in the timeline. m_traceFold must hold
@@ -272,7 +277,8 @@ void TimelineSink::ensureStarted()
     m_recorder->begin(facts(), {});
     m_chronicler = std::make_unique<Chronicler>(
         Chronicler::Scene{m_traceFold.names(), m_traceFold.servers(), m_traceFold.clients(),
-                          m_links, m_optionsByServer, m_header.voters},
+                          m_links, m_optionsByServer, m_header.voters, nullptr,
+                          [this] { return inFlight(); }},
         m_momentTime);
 }
 

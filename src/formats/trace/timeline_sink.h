@@ -51,6 +51,7 @@ private:
     void recordTurn();
     void chronicleLastEvent();
     void readOptions();
+    [[nodiscard]] std::vector<MessageView> inFlight() const;
     void addToMoment(const Event &event);
     void addNoteFor(const Event &event);
     [[nodiscard]] std::optional<Event> impliedRoleEvent(const Event &event) const;

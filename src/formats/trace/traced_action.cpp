@@ -3,6 +3,8 @@
 #include "explain/action_line.h"
 #include "model/option_text.h"
 
+#include <cstdlib>
+#include <ranges>
 #include <utility>
 
 namespace flotilla {
@@ -66,16 +68,46 @@ act::Reconfig parseReconfigAction(const ActionLine &line, NodeId leader, const N
     return reconfig;
 }
 
+/// Reads which messages a `delay` selects. Its duration is not needed.
+act::Delay parseDelayAction(const ActionLine &line, const Names &names)
+{
+    act::Delay delay{};
+    Match &match = delay.match;
+    for (const auto &[name, value] : line.options) {
+        if (name != "from" && name != "to" && name != "type" && name != "id" && name != "max") {
+            if (name != "by")
+                match.fields.emplace_back(name, value);
+            continue;
+        }
+        for (const auto part : std::views::split(value, ',')) {
+            const std::string item(part.begin(), part.end());
+            const auto number = static_cast<std::uint32_t>(std::strtoul(item.c_str(), nullptr, 10));
+            if (name == "type")
+                match.types.push_back(item);
+            else if (name == "id")
+                match.ids.push_back(number);
+            else if (name == "max")
+                match.max = number;
+            else
+                (name == "from" ? match.from : match.to)
+                    .push_back(names.find(item).value_or(NodeId{}));
+        }
+    }
+    return delay;
+}
+
 /// Returns a default-constructed action of the type that `verb` names, for the commands whose type
 /// is useful even without their arguments. Returns std::nullopt for other verbs.
 std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
-        {"settle", act::Settle{}},   {"advance", act::Advance{}}, {"timers", act::Timers{}},
-        {"reseed", act::Reseed{}},   {"timeout", act::Timeout{}}, {"heartbeat", act::Heartbeat{}},
-        {"drop", act::Drop{}},       {"dup", act::Duplicate{}},   {"delay", act::Delay{}},
-        {"inject", act::Inject{}},   {"persist", act::Persist{}}, {"powerfail", act::PowerFail{}},
-        {"restart", act::Restart{}}, {"compact", act::Compact{}}, {"reconfig", act::Reconfig{}},
+        {"settle", act::Settle{}},       {"advance", act::Advance{}},
+        {"timers", act::Timers{}},       {"reseed", act::Reseed{}},
+        {"timeout", act::Timeout{}},     {"heartbeat", act::Heartbeat{}},
+        {"drop", act::Drop{}},           {"dup", act::Duplicate{}},
+        {"inject", act::Inject{}},       {"persist", act::Persist{}},
+        {"powerfail", act::PowerFail{}}, {"restart", act::Restart{}},
+        {"compact", act::Compact{}},     {"reconfig", act::Reconfig{}},
         {"learner", act::Learner{}}};
     for (const auto &[known, action] : kinds)
         if (verb == known)
@@ -98,6 +130,8 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
         return parsePartitionAction(line, names);
     if (line.verb == "create")
         return parseCreateAction(line, names);
+    if (line.verb == "delay")
+        return parseDelayAction(line, names);
     if (line.verb == "net" && !first)
         return act::Net{line.word(0) == "manual", parseLinkTraits(line)};
     if (line.verb == "net" && second)

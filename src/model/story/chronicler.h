@@ -38,6 +38,9 @@ public:
         /// Returns the last log index that a server has saved. It is needed only for servers with
         /// the option persist=explicit. The function may be null.
         std::function<Index(NodeId)> lastSaved = {};
+        /// Returns the messages in flight, in the order of their ids. A `delay` action has no
+        /// events that would name its messages. The function may be null.
+        std::function<std::vector<MessageView>()> inFlight = {};
     };
 
     /// Starts a new story at the time `now`. `committed` is the highest index that an earlier run
@@ -181,6 +184,7 @@ private:
     void handleAction(const what::Act &event);
     [[nodiscard]] NodeSet requestedVoters() const;
     void countAffectedMessage(const Message &message);
+    void countDelayedMessages(const Match &match);
     void handleInjectedMessage(const Message &message);
     void finishActionFacts();
     [[nodiscard]] bool isPartOfCrash(const fact::GenericAction &acted) const;
@@ -282,6 +286,10 @@ private:
     void handleLeaderEvent(const ServerEventContext &change);
     void recordAppend(const ServerEventContext &change, Index at);
     void recordCommit(const ServerEventContext &change);
+    /// True if `leader` may count its own copy of the entry at `at`.
+    [[nodiscard]] bool hasSaved(const ServerView &leader, Index at) const;
+    /// Returns fact::Stored::isLeaderSaving for the entries of `leader` up to `last`.
+    [[nodiscard]] bool waitsForOwnSave(const ServerView &leader, Index last) const;
     [[nodiscard]] NodeSet serversCountedForCommit(const ServerEventContext &change,
                                                   const fact::Quorum &quorum) const;
     /// Adds a fact::DeletedEntries if the event has deleted entries of the log from keepOldLog(),

@@ -80,6 +80,8 @@ void Chronicler::handleAction(const what::Act &event)
                                     .text = event.text,
                                     .isByUser = m_nextActionAuthor == Author::User,
                                     .requestedVoters = requestedVoters()});
+        if (const auto *delay = std::get_if<act::Delay>(m_lastAction.get()))
+            countDelayedMessages(delay->match);
     }
 }
 
@@ -113,6 +115,18 @@ void Chronicler::countAffectedMessage(const Message &message)
         acted->hasClientRequest = true;
 }
 
+void Chronicler::countDelayedMessages(const Match &match)
+{
+    if (!m_scene.inFlight)
+        return;
+    std::uint32_t count = 0;
+    for (const MessageView &one : m_scene.inFlight())
+        if (match.max != count && match.matches(one.id, *one.message, m_scene.names)) {
+            countAffectedMessage(*one.message);
+            ++count;
+        }
+}
+
 void Chronicler::handleInjectedMessage(const Message &message)
 {
     m_turn.isForged = message.from.isServer();
@@ -123,7 +137,7 @@ void Chronicler::handleInjectedMessage(const Message &message)
 }
 
 /// True if `acted` counts as part of the crash in the last step, and so needs no caption. The
-/// action must drop or duplicate only messages from the crashed server. It must also come from a
+/// action must drop, delay or duplicate only messages from the crashed server. It must also come from a
 /// lesson, or have the form of the GUI's own drop. The GUI adds that drop when the user crashes a
 /// leader right after giving it a command.
 bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
@@ -144,7 +158,9 @@ bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
-    if (isPartOfCrash(acted) || (isCurrentActionOneOf<act::Drop>() && acted.messageCount == 0))
+    if (isPartOfCrash(acted)
+        || (isCurrentActionOneOf<act::Drop, act::Duplicate, act::Delay>()
+            && acted.messageCount == 0))
         return false;
     if (isCurrentActionOneOf<act::Compact, act::Reconfig, act::Learner>() && m_turnFacts.size() > 1)
         return false; // Another fact describes the effect.
@@ -156,11 +172,15 @@ bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
         || (isCurrentActionOneOf<act::Drop>() && acted.isSenderDown
             && m_nextActionAuthor != Author::Lesson))
         return true;
-    if (isCurrentActionOneOf<act::Drop, act::Duplicate>()
-        && (acted.messageCount == 0
-            || acted.messageContent == fact::GenericAction::MessageContent::Heartbeats))
+    const bool areHeartbeats =
+        acted.messageContent == fact::GenericAction::MessageContent::Heartbeats;
+    if (isCurrentActionOneOf<act::Drop, act::Duplicate>() && areHeartbeats)
         return false;
-    if (isCurrentActionOneOf<act::Drop, act::Duplicate, act::Delay>())
+    // No later caption would explain a late or repeated message, as one does for a dropped message.
+    if (isCurrentActionOneOf<act::Duplicate, act::Delay>())
+        return !m_turn.hasSameTimeAsLastAction
+               || (!areHeartbeats && m_nextActionAuthor != Author::Lesson);
+    if (isCurrentActionOneOf<act::Drop>())
         return !m_turn.hasSameTimeAsLastAction
                || StoryFact{0, m_now, {}, {}, acted}.groupKey() == lastStep.groupKey;
     if (const auto *net = std::get_if<act::Net>(m_lastAction.get()); net && !net->change.loss)

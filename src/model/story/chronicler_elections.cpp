@@ -329,7 +329,7 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
                 .empty();
     const bool isSideIssue = isCutOff && !reachesLeader && hasMajorityPendingWork();
     const ElectionRounds rounds = memory().elections.withCandidacy(id, candidacy);
-    const auto repeat = failedRetriesOf(change, candidacy);
+    auto repeat = failedRetriesOf(change, candidacy);
     const bool isCaptioned = isForced || (!isSideIssue && !repeat);
     add(id, candidacy, isCaptioned);
     if (change.before.role == Role::Candidate
@@ -340,6 +340,8 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
         return checkCandidacyRules(id, candidacy, m_leaderContacts.at(id.value).leader);
     if (!repeat || isSideIssue)
         return;
+    repeat->triedTerm = candidacy.term;
+    repeat->isPreVote = candidacy.isPreVote;
     if (isCutOff)
         addFailedRetry(id, *repeat, memory().summarisedCutOffServers.contains(id));
     else if (rounds.count > memory().elections.count)
@@ -348,7 +350,8 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
 
 /// Returns the rivals with which `candidate` has split the vote, or an empty set. A split has three
 /// conditions. The candidate would have won with the votes that went to rivals. It would not have
-/// won with just the servers that refused it and voted for nobody. And no candidate can still win.
+/// won with just the servers that refused it and voted for nobody. And no candidate can still win,
+/// without the servers that are down or stalled by a save.
 NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -357,11 +360,17 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     const auto isEnough = [this](NodeId id, NodeSet votes) {
         return quorumOf(server(id), server(id).status).isMetBy(votes);
     };
+    // A save that begins now does not count: it may be that of the candidacy which is being told.
+    const auto hasBeenStalled = [this](const ServerView &one) {
+        return isRunning(one) && !canAct(one, m_scene.options)
+               && one.disk->save.value_or(SaveInProgress{}).begin < m_now;
+    };
     const auto canWin = [&](NodeId id) {
         const NodeSet undecided = allServers() - termVotes.voters() - termVotes.of(id).refused;
         return !termVotes.of(id).granted.empty()
                && isEnough(id, termVotes.of(id).granted | undecided.where([&](NodeId voter) {
-                      return server(voter).up && carriesMessages(m_scene.links, id, voter);
+                      return server(voter).up && !hasBeenStalled(server(voter))
+                             && carriesMessages(m_scene.links, id, voter);
                   }));
     };
     const NodeSet unused = own.refused - termVotes.voters();
@@ -537,6 +546,7 @@ void Chronicler::recordStepDown(const ServerEventContext &change)
     using Cause = fact::Yielded::Cause;
     fact::Yielded yielded{change.before.role == Role::Leader, change.before.currentTerm,
                           change.after.currentTerm, Cause::Unknown, change.sender()};
+    yielded.wasPreCandidate = change.before.role == Role::PreCandidate;
     const auto *stepDown = std::get_if<what::StepDown>(&change.body);
     if (yielded.newTerm > yielded.term)
         yielded.cause = Cause::HigherTerm;
@@ -602,6 +612,8 @@ void Chronicler::recordVote(const ServerEventContext &change, const RequestVote 
         !request.preVote && *answer == fact::Voted::Answer::Granted && mayHoldMessages(id);
     vote.hasKeptVote = !request.preVote && *answer == fact::Voted::Answer::AlreadyVoted
                        && hasBuiltInServers() && memory().of(id).hasVoteFromDisk;
+    vote.isFirstRefusal = vote.leavesCandidateWaiting() && memory().firstRefusalStep == 0
+                          && maxCaptionDepth() == StoryFact::CaptionDepth::WithGeneralRule;
     const ServerView &candidate = server(message.from);
     const Term term = candidate.status.currentTerm;
     const bool isAwaited =

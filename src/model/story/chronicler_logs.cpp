@@ -165,6 +165,26 @@ void Chronicler::recordAppend(const ServerEventContext &change, Index at)
         m_turnFacts.pop_back();
 }
 
+bool Chronicler::hasSaved(const ServerView &leader, Index at) const
+{
+    const RaftOptions &options = optionsOf(leader.id);
+    if (options.broken.contains(Rule::SaveFirst))
+        return true;
+    if (leader.disk)
+        return leader.disk->saved.lastIndex >= at;
+    return options.persist == Persist::Implicit
+           || (m_scene.lastSaved && m_scene.lastSaved(leader.id) >= at);
+}
+
+bool Chronicler::waitsForOwnSave(const ServerView &leader, Index last) const
+{
+    if (!leader.disk || !leader.disk->save || hasSaved(leader, last))
+        return false;
+    const NodeSet others =
+        reachableSupportersOf(leader, m_scene.servers, m_scene.links) - only(leader.id);
+    return leader.isBlocked() || !quorumOf(leader, leader.status).isMetBy(others);
+}
+
 /// Returns the voters whose copies the leader has counted for its new commitIndex, or an empty set
 /// if the run does not show enough of them. The set may lack the leader, which can commit before it
 /// has saved the entry itself (dissertation, 10.2.1).
@@ -177,17 +197,9 @@ NodeSet Chronicler::serversCountedForCommit(const ServerEventContext &change,
     const NodeSet others = (voters - only(leader.id)).where([&](NodeId peer) {
         return change.after.matchIndex.at(peer.value) >= at;
     });
-    const RaftOptions &options = optionsOf(leader.id);
-    const auto isSaved = [&] {
-        if (options.broken.contains(Rule::SaveFirst))
-            return true;
-        if (leader.disk)
-            return leader.disk->saved.lastIndex >= at;
-        return options.persist == Persist::Implicit
-               || (m_scene.lastSaved && m_scene.lastSaved(leader.id) >= at);
-    };
-    const NodeSet counted =
-        quorum.isMetBy(others) && !isSaved() ? others : others | (voters & only(leader.id));
+    const NodeSet counted = quorum.isMetBy(others) && !hasSaved(leader, at)
+                                ? others
+                                : others | (voters & only(leader.id));
     return quorum.isMetBy(counted) && traits().showsMessages ? counted : NodeSet();
 }
 
@@ -363,15 +375,20 @@ void Chronicler::handleSnapshotChunk(const ServerEventContext &change, const Ins
     const Index index = chunk.lastIncludedIndex;
     const Verdict verdict = change.received->verdict;
     const fact::ReceivingSnapshot &incoming = memory().of(id).incomingSnapshot;
+    const fact::ReceivingSnapshot &older = memory().of(id).lastSnapshot;
+    const bool followsOlderOne = hasBuiltInServers() && older.leader == change.sender()
+                                 && older.index < index
+                                 && change.before.lastLogIndex <= older.index;
     if (verdict == Verdict::Plain && hasBuiltInServers() && chunk.offset == 0 && !chunk.done
         && (incoming.leader != change.sender() || incoming.index != index))
-        add(id, fact::ReceivingSnapshot{change.sender(), index});
+        add(id, fact::ReceivingSnapshot{change.sender(), index, followsOlderOne});
     if (verdict != Verdict::Installed)
         return;
     fact::InstalledSnapshot installed{.leader = change.sender(),
                                       .index = index,
                                       .isSaving = change.server.disk
-                                                  && change.server.disk->options.isSlow()};
+                                                  && change.server.disk->options.isSlow(),
+                                      .followsOlderOne = followsOlderOne};
     // Find the discarded entries that are certainly uncommitted. A snapshot does not list its
     // entries, so use the terms: no discarded entry has a term above the old lastLogTerm.
     const Index from = memory().firstIndexPastCommitsOf(change.before.lastLogTerm);
@@ -487,7 +504,8 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
     add(id, fact::Stored{sender.id, term, request.prevLogIndex, request.prevLogTerm, firstNew,
                          fact::EntrySummary::of(log, last),
                          works && last <= lost.index && change.received->id > lost.messageId,
-                         isUncommittedOlderTerm, change.before.currentTerm, isSaving});
+                         isUncommittedOlderTerm, change.before.currentTerm, isSaving,
+                         leads && waitsForOwnSave(sender, last)});
 }
 
 } // namespace flotilla

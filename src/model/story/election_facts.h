@@ -178,6 +178,15 @@ struct Voted {
     bool isSaving = false; ///< True if the reply waits for the server's save.
     /// For Answer::AlreadyVoted: true if the server has restarted since its earlier vote.
     bool hasKeptVote = false;
+    /// True for a refusal that leaves the candidate waiting, unless an earlier step has had only
+    /// such refusals.
+    bool isFirstRefusal = false;
+
+    /// True for a refusal that does not end the candidacy, and has nothing to do with a rival.
+    [[nodiscard]] bool leavesCandidateWaiting() const
+    {
+        return !isPreVote && (answer == Answer::LogBehind || answer == Answer::HearsLeader);
+    }
 
     static void fields(auto &it, auto &&visit)
     {
@@ -195,6 +204,7 @@ struct Voted {
         visit("candidateLogTerm", it.candidateLogTerm);
         visit("saving", it.isSaving);
         visit("keptVote", it.hasKeptVote);
+        visit("_firstRefusal", it.isFirstRefusal);
     }
 };
 
@@ -279,6 +289,7 @@ struct Yielded {
     /// is still up. Set only for the built-in servers.
     bool isCausedByNonMember = false;
     HoldUp holdUp = {}; ///< Set only for Cause::NoQuorum.
+    bool wasPreCandidate = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -288,6 +299,7 @@ struct Yielded {
         visit("cause", it.cause);
         visit("sender", it.sender);
         visit("outsider", it.isCausedByNonMember);
+        visit("_preCandidate", it.wasPreCandidate);
         HoldUp::fields(it.holdUp, visit);
     }
 };

@@ -31,26 +31,25 @@ struct GenericAction {
     /// True if the action is known to come from the user. Only a run on the built-in servers
     /// reports the author of an action.
     bool isByUser = false;
-    /// For an act::Drop or act::Duplicate: the number of affected messages. Otherwise 0.
+    /// For an act::Drop, act::Duplicate or act::Delay: the number of affected messages. Otherwise 0.
     std::uint32_t messageCount = 0;
-    /// The sender of the dropped or duplicated messages; NodeId{} unless they have a single sender.
+    /// The sender of the affected messages; NodeId{} unless they have a single sender.
     NodeId sender = {};
-    /// What the dropped or duplicated messages carry; Mixed if they differ or fit no other value.
+    /// What the affected messages carry; Mixed if they differ or fit no other value.
     MessageContent messageContent = {};
     /// A shorter form of `text` that omits options which already had the requested value. Empty if
     /// no option or all of them would be omitted; use `text` then.
     std::string textWithoutUnchangedOptions = {};
     /// True for a `net` or `disk` action with options that changes no existing link or disk.
     bool keepsSettings = false;
-    /// True if a dropped or duplicated message, other than a heartbeat, is from a server that is
-    /// down.
+    /// True if an affected message, other than a heartbeat, is from a server that is down.
     bool isSenderDown = false;
     /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
     /// The servers whose messages may have waited until this action. It has ended the blocking of
     /// their disks, or the holding of all messages.
     NodeSet releasedServers = {};
-    /// True if a client's request is among the dropped or duplicated messages.
+    /// True if a client's request is among the affected messages.
     bool hasClientRequest = false;
 
     /// True if the action has dropped messages, and has selected them by their sender alone.
@@ -301,6 +300,9 @@ struct FailedRetries {
     /// For Cause::SlowSaves: the servers whose saves have made the votes late. For Cause::NoLeader:
     /// the followers of `leader` that long saves block.
     NodeSet slowSavers = {};
+    /// The term of the election or pre-vote that begins with this fact; 0 for a client's retries.
+    Term triedTerm = {};
+    bool isPreVote = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -319,6 +321,8 @@ struct FailedRetries {
         visit("_contactElectable", it.reachesElectableServer);
         visit("_slowSavers", it.slowSavers);
         visit("committed", it.isCommitted);
+        visit("_triedTerm", it.triedTerm);
+        visit("_preVote", it.isPreVote);
     }
 };
 

@@ -65,6 +65,8 @@ struct Stored {
     Term currentTerm = {}; ///< The voter's term before it handled the message.
     /// True if the voter's disk is slow, so that the entries are not saved yet.
     bool isSaving = false;
+    /// True if confirmations cannot commit `entry` until the leader's slow disk has saved it too.
+    bool isLeaderSaving = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -78,6 +80,7 @@ struct Stored {
         visit("uncounted", it.isUncommittedOlderTerm);
         visit("currentTerm", it.currentTerm);
         visit("_saving", it.isSaving);
+        visit("_leaderSaving", it.isLeaderSaving);
     }
 };
 
@@ -345,11 +348,14 @@ struct ReceivingSnapshot {
 
     NodeId leader = {};
     Index index = {}; ///< The snapshot's lastIncludedIndex.
+    /// True if the same leader has sent an older snapshot, and the follower has no later entry.
+    bool followsOlderOne = false;
 
     static void fields(auto &it, auto &&visit)
     {
         visit("leader", it.leader);
         visit("index", it.index);
+        visit("_again", it.followsOlderOne);
     }
 };
 
@@ -365,6 +371,8 @@ struct InstalledSnapshot {
     Index uncommittedTo = {};
     /// True if the follower's disk is slow, so that the snapshot is not saved yet.
     bool isSaving = false;
+    /// As in ReceivingSnapshot, for a snapshot that has had no such fact.
+    bool followsOlderOne = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -373,6 +381,7 @@ struct InstalledSnapshot {
         visit("uncommittedFrom", it.uncommittedFrom);
         visit("uncommittedTo", it.uncommittedTo);
         visit("saving", it.isSaving);
+        visit("_again", it.followsOlderOne);
     }
 };
 

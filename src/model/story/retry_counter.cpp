@@ -93,7 +93,8 @@ void RetryCounter::record(const StoryFact &fact, std::size_t step, bool beginsRo
                                        : effectOnElections(count, fact, beginsRound);
         count.isFinal = effect == CountEffect::Ends;
         if (effect == CountEffect::Adds) {
-            ++count.tries;
+            if (++count.tries == 2)
+                count.secondMoment = fact.moment;
             count.lastMoment = fact.moment;
         }
     }

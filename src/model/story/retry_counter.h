@@ -24,6 +24,9 @@ struct RetryCount {
     NodeSet reachableServers = {};
     std::uint32_t tries = 1;
     std::uint64_t lastMoment = 0; ///< The moment of the last try.
+    /// The moment at which the next try after the first has begun, even if another step counts that
+    /// try; 0 if none has.
+    std::uint64_t secondMoment = 0;
     bool isFinal = false;
 };
 

@@ -102,9 +102,11 @@ StoryStep RunStory::step(std::size_t number) const
             isOpen = begun <= number
                      || (begun == number + 1 && fact.at - step.last().at < kStepStaysOpenFor);
         }
-    if (step.first().as<fact::FailedRetries>() && number + 1 < m_stepCount)
-        if (const RetryCount *count = retryCountOf(number); count && count->isFinal)
-            step.failedTries = count->tries;
+    if (const RetryCount *count =
+            step.first().as<fact::FailedRetries>() ? retryCountOf(number) : nullptr) {
+        step.failedTries = count->isFinal && number + 1 < m_stepCount ? count->tries : 0;
+        step.secondTryMoment = count->secondMoment;
+    }
     return step;
 }
 
@@ -122,8 +124,11 @@ void RunStory::forEachStep(const std::function<void(const StoryStep &)> &visit) 
             step = {{}, step.number + 1};
         }
         pendingFacts.push_back(fact);
-        if (fact.as<fact::FailedRetries>() && fact.stepRole == StoryFact::StepRole::OpensStep)
-            step.failedTries = retryCountOf(step.number)->tries;
+        if (fact.as<fact::FailedRetries>() && fact.stepRole == StoryFact::StepRole::OpensStep) {
+            const RetryCount *count = retryCountOf(step.number);
+            step.failedTries = count->tries;
+            step.secondTryMoment = count->secondMoment;
+        }
         if (fact.isCaptioned() || fact.as<fact::FailedRetries>())
             appendPendingFacts();
         return true;

@@ -28,6 +28,8 @@ struct StoryStep {
     /// For a summary step (fact::FailedRetries), the number of tries. It is 0 for other steps, and
     /// may be 0 until the tries have ended and a later step has begun.
     std::uint32_t failedTries = 0;
+    /// For a summary step, the moment at which its second try has begun; 0 if there is none so far.
+    std::uint64_t secondTryMoment = 0;
 
     /// Returns the captioned fact that supplies the caption's title. Kinds that are listed later in
     /// FactBody take precedence. Among several facts of that kind, the most recent one is chosen.

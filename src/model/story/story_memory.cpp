@@ -199,6 +199,10 @@ void StoryMemory::resetCutOffCandidates()
 void StoryMemory::rememberVote(const StoryFact &fact, const fact::Voted &vote)
 {
     using Answer = fact::Voted::Answer;
+    if (vote.isFirstRefusal && fact.stepRole == StoryFact::StepRole::OpensStep)
+        firstRefusalStep = stepCount;
+    else if (fact.isCaptioned() && firstRefusalStep == stepCount && !vote.leavesCandidateWaiting())
+        firstRefusalStep = 0;
     if (vote.isPreVote)
         return;
     const NodeId voter = fact.who;
@@ -343,9 +347,10 @@ void StoryMemory::rememberLogFact(const StoryFact &fact)
         server.lastRefusalKey = 0;
     }
     if (const auto *receiving = fact.as<fact::ReceivingSnapshot>()) {
-        server.incomingSnapshot = *receiving;
+        server.incomingSnapshot = server.lastSnapshot = *receiving;
     } else if (const auto *installed = fact.as<fact::InstalledSnapshot>()) {
         server.incomingSnapshot = {};
+        server.lastSnapshot = {installed->leader, installed->index};
         server.unsavedSnapshotIndex = installed->isSaving ? installed->index : Index{};
     } else if (fact.as<fact::SavedSnapshot>()) {
         server.unsavedSnapshotIndex = {};
@@ -400,7 +405,7 @@ void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &heal
     } else if (health.change == Change::Resume) {
         server.lastResumedAt = fact.at;
     } else {
-        server.incomingSnapshot = {};
+        server.incomingSnapshot = server.lastSnapshot = {};
         server.unsavedSnapshotIndex = {};
         server.heldVote = {};
         server.hasVoteFromDisk = health.change == Change::Restart;

@@ -149,6 +149,8 @@ struct StoryMemory {
         bool hasVoteFromDisk = false;
         /// The snapshot whose chunks the server is collecting; its index is 0 if there is none.
         fact::ReceivingSnapshot incomingSnapshot;
+        /// The last snapshot that the server has begun to receive, or has installed.
+        fact::ReceivingSnapshot lastSnapshot;
         /// The lastIncludedIndex of an installed snapshot that is still being saved; otherwise 0.
         Index unsavedSnapshotIndex;
     };
@@ -211,6 +213,9 @@ struct StoryMemory {
     NodeSet requestedVoters;
     Instant votersRequestedAt;
 
+    /// The number, counted from 1, of the first step in which each vote
+    /// fact::Voted::leavesCandidateWaiting(); 0 if there is no such step.
+    std::size_t firstRefusalStep = 0;
     ElectionRounds elections;
     /// The servers that have had a captioned candidacy while they could not reach a majority. A
     /// repair, such as a healed link or a restart, clears the set.
