@@ -121,7 +121,7 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &di
 ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const RunPlace &from, Instant end,
                                Driver driver)
     : m_parentCheckpoint(std::move(parent)), m_parentEndState(m_parentCheckpoint->engine->state),
-      m_driver(std::move(driver)), m_endTime(end)
+      m_driver(std::move(driver)), m_endTime(end), m_isRerun(true)
 {
     for (std::size_t number = from.actions; number < m_parentEndState.recording.size(); ++number) {
         const RecordedAction &done = m_parentEndState.recording[number];
@@ -174,11 +174,8 @@ void ActionRepeater::repeat(Engine &engine, std::size_t number)
     if (!action)
         return skip(number, SkipReason::Inapplicable);
     catchUpOnEvents(engine, {number, done.at, done.turnsFirst});
-    // Computing the parent branch's state is slow, and a run can have thousands of commands. So
-    // skip it for a command that is not submitted at a specific server.
-    const auto *submit = std::get_if<act::Submit>(&done.action);
     const auto inParent =
-        submit != nullptr && !submit->at ? std::nullopt : parentStateBefore(number);
+        needsParentState(engine, *action) ? parentStateBefore(number) : std::nullopt;
     if (inParent
         && (repeatSplitVote(engine, number, *inParent)
             || repeatDropAfterCrash(engine, number, *inParent)
@@ -384,6 +381,18 @@ void ActionRepeater::catchUpOnEvents(Engine &engine, const RunPlace &place)
     for (auto done = m_branchEventCounter.countBefore(engine.place(), engine.recording());
          done < due; ++done)
         (void)engine.step(place.at + Duration{1});
+}
+
+bool ActionRepeater::needsParentState(const Engine &engine, const Action &action) const
+{
+    if (externalCommandOf(action) != nullptr) {
+        const ServerView *leader = leaderAmong(engine.servers());
+        return leader != nullptr && leader->id != std::get<act::Inject>(action).message.to;
+    }
+    // Other commands need the state only to report a role mismatch of the server that they name.
+    if (const auto *submit = std::get_if<act::Submit>(&action))
+        return submit->at && !m_isRerun;
+    return !std::holds_alternative<act::Propose>(action) || !m_isRerun;
 }
 
 std::optional<ClusterView> ActionRepeater::parentStateBefore(std::size_t number) const

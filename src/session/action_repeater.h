@@ -28,7 +28,7 @@ public:
                    const Engine &live, Driver driver);
     /// Prepares to repeat all actions of `parent` after the place `from`, except for act::Reseed.
     /// They are repeated in a rerun that begins at `from` and lasts until `end`. That rerun takes
-    /// the role of the current branch.
+    /// the role of the current branch. Its report lists no role mismatches for commands.
     ActionRepeater(BackendCheckpointPtr parent, const RunPlace &from, Instant end, Driver driver);
     ActionRepeater(const ActionRepeater &) = delete;
     ActionRepeater &operator=(const ActionRepeater &) = delete;
@@ -89,6 +89,10 @@ private:
     /// time.
     void catchUpOnEvents(Engine &engine, const RunPlace &place);
 
+    /// False if `action` is a command that can be repeated in `engine` without parentStateBefore().
+    /// That state takes longer to compute than a command takes to play, and the time grows with the
+    /// number of messages in flight.
+    [[nodiscard]] bool needsParentState(const Engine &engine, const Action &action) const;
     /// Returns the parent branch's state before its action `number`, or nothing if its timeline
     /// does not reach back that far.
     [[nodiscard]] std::optional<ClusterView> parentStateBefore(std::size_t number) const;
@@ -101,6 +105,7 @@ private:
     const EngineState &m_parentEndState; ///< The state at the end of the parent branch.
     Driver m_driver;
     Instant m_endTime;
+    bool m_isRerun = false;
     /// The actions that this branch has and its parent branch lacks.
     std::vector<Action> m_branchOnlyActions;
     std::vector<RecordedAction> m_actionsToRepeat;
