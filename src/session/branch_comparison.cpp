@@ -133,17 +133,17 @@ Duration clientTimeoutIn(const EngineState &state)
     return state.setup.options.clientTimeout.value_or(longest.value_or(kClientPatience));
 }
 
-/// Returns the times at which the clients' timeout changes between the states `start` and `end`,
-/// each with the new value. A change that is taken back at once is left out.
-std::map<Instant, Duration> clientTimeoutChanges(const EngineState &start, const EngineState &end)
+/// Returns the values of the clients' timeout between the states `start` and `end`, each with the
+/// time from which it applies. A change that is taken back at once is left out.
+std::map<Instant, Duration> clientTimeoutsBetween(const EngineState &start, const EngineState &end)
 {
-    std::map<Instant, Duration> settings;
+    std::map<Instant, Duration> settings{{start.now, clientTimeoutIn(start)}};
     for (std::size_t i = start.recording.size(); i < end.recording.size(); ++i)
         if (const auto *set = std::get_if<act::Set>(&end.recording[i].action);
             set != nullptr && set->change.clientTimeout)
             settings[end.recording[i].at] = *set->change.clientTimeout;
     std::map<Instant, Duration> changes;
-    Duration current = clientTimeoutIn(start);
+    std::optional<Duration> current;
     for (const auto &[at, timeout] : settings)
         if (std::exchange(current, timeout) != timeout)
             changes.emplace(at, timeout);
@@ -261,9 +261,11 @@ BranchComparison::BranchComparison(SessionCheckpointPtr start, BackendCheckpoint
     m_parentActions = std::move(parents.compared);
     m_branchActions = std::move(own.compared);
     m_differsInClientLink = parents.onClientLinks != own.onClientLinks;
-    if (clientTimeoutChanges(state, m_parent->engine->state)
-        != clientTimeoutChanges(state, m_branch->engine->state))
-        m_sharedTimeout = clientTimeoutIn(state);
+    const auto timeouts = clientTimeoutsBetween(state, m_parent->engine->state);
+    m_sharesLongTimeout = timeouts == clientTimeoutsBetween(state, m_branch->engine->state)
+                          && std::ranges::any_of(timeouts, [](const auto &timed) {
+                                 return timed.second > SteadyClient::kShortTimeout;
+                             });
     const std::size_t sharedRows = state.ledger.size();
     m_parentOnlyCommands = flotilla::commandsCommittedOnlyIn(*m_parent, *m_branch, sharedRows);
     m_branchOnlyCommands = flotilla::commandsCommittedOnlyIn(*m_branch, *m_parent, sharedRows);
@@ -280,10 +282,12 @@ bool BranchComparison::hasRoomForSteadyClient() const
            && m_branch->engine->state.clients.size() < kMaxClients;
 }
 
-void BranchComparison::play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
-                            const Reruns::StopPredicate &isStopped) const
+void BranchComparison::play(Side side, Timeout timeout, std::size_t first, std::size_t count,
+                            BranchTrials &trials, const Reruns::StopPredicate &isStopped) const
 {
     const EngineCheckpoint &start = *m_start->backend->engine;
+    const auto clientTimeout =
+        timeout == Timeout::OfClients ? std::optional(clientTimeoutIn(start.state)) : std::nullopt;
     // The hashes depend on all commands of the two branches, so none of them can use this name.
     const std::string steadyName =
         "steady"
@@ -298,7 +302,7 @@ void BranchComparison::play(Side side, std::size_t first, std::size_t count, Bra
         reseedForRerun(engine, start.state, first + i);
         ActionRepeater repeater(side == Side::Parent ? m_parent : m_branch, start.state.place(),
                                 m_to, m_start->driver);
-        SteadyClient client(engine, steadyName, m_sharedTimeout);
+        SteadyClient client(engine, steadyName, clientTimeout);
         outcomes[i] = playWithSteadyClient(engine, repeater, client, m_to, isStopped);
     });
     for (const std::optional<RerunOutcome> &outcome : outcomes)

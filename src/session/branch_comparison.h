@@ -47,6 +47,11 @@ struct BranchTrials {
 class BranchComparison {
 public:
     enum class Side { Parent, Branch };
+    /// Selects the time after which the steady client tries the next server.
+    enum class Timeout {
+        OfClients, ///< The timeout of the user's clients on that side, with its later changes.
+        Short,     ///< SteadyClient::kShortTimeout.
+    };
 
     /// An action after the parting, other than a command, a reseed or an action on single messages.
     struct ComparedAction {
@@ -82,15 +87,16 @@ public:
     /// True if an action on a link of a client is on only one side. The steady client has links of
     /// its own, so it cannot feel that difference.
     [[nodiscard]] bool differsInClientLink() const { return m_differsInClientLink; }
-    /// True if the sides differ in the clients' timeout. The steady client then uses each side's.
-    [[nodiscard]] bool differsInClientTimeout() const { return m_sharedTimeout.has_value(); }
+    /// True if both sides have the same clients' timeout, and it exceeds the short one at some
+    /// time. It can then hide a difference that reruns with Timeout::Short show.
+    [[nodiscard]] bool sharesLongTimeout() const { return m_sharesLongTimeout; }
     /// False if a side has kMaxClients clients, so that the steady client cannot be added.
     [[nodiscard]] bool hasRoomForSteadyClient() const;
 
     /// Plays `count` reruns of `side` on all cores, and adds them to `trials`. Their numbers, which
     /// select their seeds, begin with `first`. Requires hasRoomForSteadyClient().
-    void play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
-              const Reruns::StopPredicate &isStopped = {}) const;
+    void play(Side side, Timeout timeout, std::size_t first, std::size_t count,
+              BranchTrials &trials, const Reruns::StopPredicate &isStopped = {}) const;
 
 private:
     SessionCheckpointPtr m_start;
@@ -101,10 +107,9 @@ private:
     std::vector<ComparedAction> m_branchActions;
     std::vector<std::string> m_parentOnlyCommands;
     std::vector<std::string> m_branchOnlyCommands;
-    /// The clients' timeout at the parting if the sides differ in it later; otherwise empty.
-    std::optional<Duration> m_sharedTimeout;
     bool m_canRepeatMore;
     bool m_differsInClientLink = false;
+    bool m_sharesLongTimeout = false;
 };
 
 } // namespace flotilla

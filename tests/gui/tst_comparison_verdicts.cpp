@@ -72,12 +72,13 @@ private Q_SLOTS:
         m_user->branchOff(kTwoOutages, 2200, switching(&OptionsChange::preVote, true));
         m_user->command(CommandId::RepeatActions);
         m_user->reopen();
-        m_user->compare();
+        m_user->command(CommandId::CompareBranch);
         const QRegularExpression shares(
             QStringLiteral("^“pause S1” at 15.000 s hits the leader in [45]\\d.% of the parent's "
                            "runs, and in 0.% here. That can be the whole cause"));
-        QVERIFY2(m_user->textOf("comparisonCaveats").contains(shares),
-                 qPrintable(m_user->textOf("comparisonCaveats")));
+        QTRY_VERIFY2_WITH_TIMEOUT(m_user->textOf("comparisonCaveats").contains(shares),
+                                  qPrintable(m_user->textOf("comparisonCaveats")),
+                                  kComparisonMillis);
     }
 
     void eachFigureGetsItsVerdict_data()
@@ -98,9 +99,28 @@ private Q_SLOTS:
                    setting.split('=')[1].toStdString());
         m_user->branchOff(kFlapping, 1430, set);
         m_user->command(CommandId::RepeatActions);
+        m_user->command(CommandId::CompareBranch);
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->verdict().section(u'\n', 0, 0),
+                                  QStringLiteral("Longest wait: %1.").arg(expected),
+                                  kComparisonMillis);
+    }
+
+    /// The clients wait for their timeout of 500 ms, however soon S3 is replaced.
+    void aGainThatTheClientsTimeoutHidesIsTheSecondVerdict()
+    {
+        act::Set set;
+        readOption(set.change, "electionTimeout", "75ms..150ms");
+        readOption(set.change, "heartbeat", "25ms");
+        m_user->branchOff(
+            "cluster 3 seed=12\nclient C1\nnet delay=2ms\nat 2s\npause S3\nat 2700ms\n", 1900, set);
+        m_user->command(CommandId::RepeatActions);
         m_user->compare();
-        QCOMPARE(m_user->verdict().section(u'\n', 0, 0),
-                 QStringLiteral("Longest wait: %1.").arg(expected));
+        const QRegularExpression both(QStringLiteral(
+            R"(^Longest wait: no clear difference for your clients \(5\d\d ms and 5\d\d ms\)\. )"
+            R"(With a timeout of 100 ms: better \(2\d\d ms and 1\d\d ms\)\.\n)"));
+        QVERIFY2(m_user->verdict().contains(both), qPrintable(m_user->verdict()));
+        const QString charts = m_user->part("comparisonWaits")->accessibleDescription();
+        QCOMPARE(charts.count(QRegularExpression(QStringLiteral(R"(half.within.5\d\d.ms)"))), 2);
     }
 
     void aWaitWithoutEndIsTheWorseOne()

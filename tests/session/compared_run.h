@@ -53,11 +53,13 @@ struct ComparedRun : Watched {
     }
 };
 
-inline BranchTrials trialsOf(const BranchComparison &comparison, BranchComparison::Side side,
-                             std::size_t count, std::size_t first = 0)
+inline BranchTrials
+trialsOf(const BranchComparison &comparison, BranchComparison::Side side, std::size_t count,
+         std::size_t first = 0,
+         BranchComparison::Timeout timeout = BranchComparison::Timeout::OfClients)
 {
     BranchTrials trials;
-    comparison.play(side, first, count, trials);
+    comparison.play(side, timeout, first, count, trials);
     return trials;
 }
 

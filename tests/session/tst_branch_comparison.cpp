@@ -10,10 +10,13 @@ using test::trialsOf;
 namespace {
 
 using Side = BranchComparison::Side;
+using Timeout = BranchComparison::Timeout;
 
-Duration medianWaitOf(const BranchComparison &comparison, Side side)
+Duration medianWaitOf(const BranchComparison &comparison, Side side,
+                      Timeout timeout = Timeout::OfClients)
 {
-    return *Distribution(trialsOf(comparison, side, 21).longestWait.lowerBounds()).within(500);
+    const BranchTrials trials = trialsOf(comparison, side, 21, 0, timeout);
+    return *Distribution(trials.longestWait.lowerBounds()).within(500);
 }
 
 CountSamples countsOf(std::initializer_list<std::pair<std::size_t, std::int64_t>> groups)
@@ -109,23 +112,32 @@ private Q_SLOTS:
         QCOMPARE(Distribution(trials.longestWait.finished()).notReached(), std::size_t{0});
     }
 
-    void theClientsTimeoutCountsOnlyWhereTheSidesDifferInIt()
+    void theSteadyClientHasTheTimeoutOfTheUsersClients()
     {
         const QByteArray outage = "at 600ms\ncrash S3\nat 4s\n";
         for (const char *shared : {"set clientTimeout=2s\n", "at 550ms\nset clientTimeout=2s\n"}) {
             ComparedRun run(shared + outage);
             run.branchWith("set heartbeat=40ms");
             run.repeat();
-            QVERIFY(!run.comparison()->differsInClientTimeout());
-            QVERIFY(medianWaitOf(*run.comparison(), Side::Branch) < Duration::millis(400));
+            QVERIFY(run.comparison()->sharesLongTimeout());
+            QVERIFY(medianWaitOf(*run.comparison(), Side::Branch) > Duration::seconds(2));
+            QVERIFY(medianWaitOf(*run.comparison(), Side::Branch, Timeout::Short)
+                    < Duration::millis(400));
         }
         ComparedRun run(outage);
         run.branchWith("set clientTimeout=2s");
         run.repeat();
-        QVERIFY(run.comparison()->differsInClientTimeout());
+        QVERIFY(!run.comparison()->sharesLongTimeout());
         QVERIFY(medianWaitOf(*run.comparison(), Side::Branch) > Duration::seconds(2));
         const Duration inParent = medianWaitOf(*run.comparison(), Side::Parent);
         QVERIFY(inParent > Duration::millis(500) && inParent < Duration::millis(600));
+    }
+
+    void aShortTimeoutOfTheClientsNeedsNoSecondRuns()
+    {
+        ComparedRun run("set clientTimeout=100ms\nat 1s\n");
+        run.branchWith("set heartbeat=40ms");
+        QVERIFY(!run.comparison()->sharesLongTimeout());
     }
 
     /// C2 has the id that the steady client gets in the reruns.

@@ -5,6 +5,8 @@
 
 #include <QElapsedTimer>
 
+#include <algorithm>
+
 namespace flotilla::bench {
 
 namespace {
@@ -17,9 +19,39 @@ BackendCheckpointPtr checkpointWithTimeline(const PureEngine &engine)
     return checkpoint;
 }
 
-/// Returns the comparison of a run with itself. The run lasts for `outages` times 7 s. In each of
-/// these periods, the leader is down for two seconds.
-Result<BranchComparison> comparisonOfOutages(int outages)
+/// Plays 7 s, in which the leader is down for two seconds. Returns false if that is not possible.
+bool playComparedOutage(Engine &engine)
+{
+    const auto passSeconds = [&engine](int seconds) {
+        return engine.run(engine.now() + Duration::seconds(seconds)).ok();
+    };
+    const ServerView *leader = passSeconds(2) ? leaderAmong(engine.servers()) : nullptr;
+    return leader != nullptr && engine.act(act::Crash{leader->id}) && passSeconds(2)
+           && engine.act(act::Restart{}) && passSeconds(3);
+}
+
+/// Plays 5 s, in which the leader gets 100 commands while its followers are paused. Returns false
+/// if that is not possible.
+bool playComparedCommands(Engine &engine)
+{
+    if (leaderAmong(engine.servers()) == nullptr
+        && !engine.run(engine.now() + Duration::seconds(1)))
+        return false;
+    const ServerView *leader = leaderAmong(engine.servers());
+    if (leader == nullptr)
+        return false;
+    for (const ServerView &server : engine.servers())
+        if (&server != leader && isRunning(server) && !engine.act(act::Pause{server.id}))
+            return false;
+    for (int command = 0; command < 100; ++command)
+        if (!engine.act(act::Propose{leader->id, "x=1"})
+            || !engine.run(engine.now() + Duration::millis(50)))
+            return false;
+    return true;
+}
+
+/// Returns the comparison of a run with itself. The run consists of `periods` calls of `play`.
+Result<BranchComparison> comparisonOfPeriods(int periods, bool (*play)(Engine &))
 {
     PureEngine engine(workload());
     engine.keepTimeline();
@@ -27,15 +59,9 @@ Result<BranchComparison> comparisonOfOutages(int outages)
         return started.error();
     const auto start = std::make_shared<const SessionCheckpoint>(
         SessionCheckpoint{checkpointWithTimeline(engine)});
-    const auto passSeconds = [&engine](int seconds) {
-        return engine.run(engine.now() + Duration::seconds(seconds)).ok();
-    };
-    for (int outage = 0; outage < outages; ++outage) {
-        const ServerView *leader = passSeconds(2) ? leaderAmong(engine.servers()) : nullptr;
-        if (leader == nullptr || !engine.act(act::Crash{leader->id}) || !passSeconds(2)
-            || !engine.act(act::Restart{}) || !passSeconds(3))
+    for (int period = 0; period < periods; ++period)
+        if (!play(engine))
             return Error{"the run for the comparison could not be played"};
-    }
     const BackendCheckpointPtr end = checkpointWithTimeline(engine);
     return BranchComparison(start, end, end);
 }
@@ -46,17 +72,16 @@ double millisOfReruns(const BranchComparison &comparison, std::size_t count)
     QElapsedTimer timer;
     timer.start();
     BranchTrials trials;
-    comparison.play(BranchComparison::Side::Parent, 0, count, trials);
-    comparison.play(BranchComparison::Side::Branch, 0, count, trials);
+    for (const auto side : {BranchComparison::Side::Parent, BranchComparison::Side::Branch})
+        comparison.play(side, BranchComparison::Timeout::OfClients, 0, count, trials);
     return static_cast<double>(timer.nsecsElapsed()) / 1e6;
 }
 
-} // namespace
-
-Result<Done> measureComparison(Figures &figures)
+/// Returns the CPU time for the reruns of ten periods of `play`, divided by that for one period.
+Result<double> growthOfReruns(bool (*play)(Engine &))
 {
-    const auto brief = comparisonOfOutages(1);
-    const auto lengthy = brief ? comparisonOfOutages(10) : brief.error();
+    const auto brief = comparisonOfPeriods(1, play);
+    const auto lengthy = brief ? comparisonOfPeriods(10, play) : brief.error();
     if (!lengthy)
         return lengthy.error();
     const auto cpuOf = [](const BranchComparison &comparison) {
@@ -65,18 +90,32 @@ Result<Done> measureComparison(Figures &figures)
         millisOfReruns(comparison, kRuns);
         return cpuMillis() - before;
     };
-    std::vector<double> firstBatches;
-    std::vector<double> growths;
-    for (int round = 0; round < kRounds; ++round) {
-        firstBatches.push_back(millisOfReruns(*brief, nextRerunBatchSize(0)));
-        growths.push_back(cpuOf(*lengthy) / cpuOf(*brief));
-    }
+    std::vector<double> growths(kRounds);
+    std::ranges::generate(growths, [&] { return cpuOf(*lengthy) / cpuOf(*brief); });
+    return median(growths);
+}
+
+} // namespace
+
+Result<Done> measureComparison(Figures &figures)
+{
+    const auto brief = comparisonOfPeriods(1, playComparedOutage);
+    const auto withOutages = brief ? growthOfReruns(playComparedOutage) : brief.error();
+    const auto withCommands = withOutages ? growthOfReruns(playComparedCommands) : withOutages;
+    if (!withCommands)
+        return withCommands.error();
+    std::vector<double> firstBatches(kRounds);
+    std::ranges::generate(firstBatches,
+                          [&] { return millisOfReruns(*brief, nextRerunBatchSize(0)); });
     figures.push_back({QStringLiteral("comparison: first bars of a run of 7 s"),
                        QStringLiteral("time to the first bars of a comparison of 7 s"),
                        median(firstBatches), Figure::Bound::AtMost, 1000, QStringLiteral("ms")});
     figures.push_back({QStringLiteral("comparison: time of a run ten times as long"),
-                       QStringLiteral("CPU time for a comparison of 70 s / of 7 s"),
-                       median(growths), Figure::Bound::AtMost, 12, QStringLiteral("ratio")});
+                       QStringLiteral("CPU time for a comparison of 70 s / of 7 s"), *withOutages,
+                       Figure::Bound::AtMost, 12, QStringLiteral("ratio")});
+    figures.push_back({QStringLiteral("comparison: time of ten times as many commands"),
+                       QStringLiteral("CPU time for a comparison of 1,000 commands / of 100"),
+                       *withCommands, Figure::Bound::AtMost, 12, QStringLiteral("ratio")});
     return Done{};
 }
 

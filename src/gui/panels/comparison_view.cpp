@@ -49,8 +49,9 @@ ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *p
       m_repeatHint(new QLabel(tr("This branch lacks your later actions."), this)),
       m_repeatButton(commandButton(repeat, this)), m_heading(new QLabel(this)),
       m_title(new QLabel(this)), m_differences(new QLabel(this)), m_verdict(new QLabel(this)),
-      m_caveats(new QLabel(this)), m_method(new QLabel(this)), m_commands(new QLabel(this)),
-      m_waits(new HistogramView(this)), m_answers(new HistogramView(this)),
+      m_caveats(new QLabel(this)), m_method(new QLabel(steadyClientWords(), this)),
+      m_commands(new QLabel(this)), m_waits(new HistogramView(this)),
+      m_answers(new HistogramView(this)),
       m_loop(
           this, [this] { return nextBatch(); },
           [this](const ComparisonTrials &trials) { takeBatch(trials); })
@@ -76,11 +77,11 @@ ComparisonView::ComparisonView(SessionLink *session, QAction *repeat, QWidget *p
     area->setWidget(new QWidget(area));
     auto *content = columnIn(area->widget(), {8, 8, 8, 8}, 8);
     for (QWidget *part : std::initializer_list<QWidget *>{
-             m_repeatHint, m_repeatButton, m_heading, m_title, m_differences, m_verdict, m_caveats,
-             m_method, m_commands, m_waits, m_answers})
+             m_repeatHint, m_repeatButton, m_heading, m_differences, m_commands, m_verdict,
+             m_caveats, m_title, m_waits, m_answers, m_method})
         content->addWidget(part);
     content->addStretch();
-    for (QLabel *label : {m_differences, m_verdict, m_caveats, m_method, m_commands})
+    for (QLabel *label : {m_differences, m_commands, m_verdict, m_caveats, m_method})
         makeTabStop(label);
     auto *close = new QPushButton(tr("Close"), this);
     close->setObjectName(QStringLiteral("closeComparisonButton"));
@@ -143,7 +144,6 @@ void ComparisonView::start(const BranchComparisonPtr &comparison)
         tr("“%1” against its parent “%2”")
             .arg(branchTitle(*branch), branchTitle(*branches->find(branch->parent))));
     m_differences->setText(differenceSentences(*comparison).join(u'\n'));
-    m_method->setText(steadyClientWords(*comparison));
     showUnlessEmpty(m_commands, committedCommandsWords(*comparison));
     showResults();
     m_loop.resume();
@@ -167,10 +167,18 @@ RerunLoop<ComparisonTrials>::Batch ComparisonView::nextBatch() const
         return {};
     return [comparison = m_comparison, done = m_trials](const Reruns::StopPredicate &isStopped) {
         using enum BranchComparison::Side;
-        const std::size_t first = done.branch.runs;
+        using enum BranchComparison::Timeout;
+        const std::size_t end = done.branch.runs + nextRerunBatchSize(done.branch.runs);
+        const auto fill = [&](BranchComparison::Timeout timeout, PairedTrials &trials) {
+            const std::size_t first = trials.branch.runs;
+            comparison->play(Parent, timeout, first, end - first, trials.parent, isStopped);
+            comparison->play(Branch, timeout, first, end - first, trials.branch, isStopped);
+        };
         ComparisonTrials more = done;
-        comparison->play(Parent, first, nextRerunBatchSize(first), more.parent, isStopped);
-        comparison->play(Branch, first, nextRerunBatchSize(first), more.branch, isStopped);
+        fill(OfClients, more);
+        // The first bars do not wait for the short timeout, which the charts do not show.
+        if (comparison->sharesLongTimeout() && done.branch.runs > 0)
+            fill(Short, more.withShortTimeout);
         return more;
     };
 }

@@ -78,22 +78,69 @@ QString verdictWords(const FigureVerdict &verdict)
                     : ComparisonWords::tr("usually worse, but better in its bad runs");
 }
 
-FigureVerdict waitVerdictOf(const ComparisonTrials &trials)
+/// The verdict on one figure, with the values of the two sides that it rests on.
+struct JudgedFigure {
+    FigureVerdict verdict;
+    QString values; ///< The parent's value and the branch's; empty if one of them is unknown.
+};
+
+/// Returns the quantile that illustrates `verdict`: that of the bad runs if only they differ, and
+/// otherwise the median.
+std::size_t shownPerMilleOf(const FigureVerdict &verdict)
 {
-    return verdictOn(trials.branch.longestWait, trials.parent.longestWait);
+    using enum FigureVerdict::Trend;
+    return verdict.usual == Unclear && verdict.badRuns != Unclear ? 900 : 500;
 }
 
-FigureVerdict answerVerdictOf(const ComparisonTrials &trials)
+JudgedFigure judgedWaitOf(const PairedTrials &trials)
 {
-    return verdictOn(trials.branch.answeredCommands, trials.parent.answeredCommands);
+    const FigureVerdict verdict = verdictOn(trials.branch.longestWait, trials.parent.longestWait);
+    const auto valueOf = [&](const BranchTrials &side) {
+        return Distribution(side.longestWait.finished()).within(shownPerMilleOf(verdict));
+    };
+    const auto inParent = valueOf(trials.parent);
+    const auto here = valueOf(trials.branch);
+    if (!inParent || !here)
+        return {verdict, {}};
+    return {verdict,
+            ComparisonWords::tr("%1 and %2").arg(lengthWords(*inParent), lengthWords(*here))};
 }
 
-/// True if `side` is worse than the other side in one of the two figures.
+JudgedFigure judgedAnswersOf(const PairedTrials &trials)
+{
+    return {verdictOn(trials.branch.answeredCommands, trials.parent.answeredCommands), {}};
+}
+
+/// Returns the verdict of `judge` on one figure, as the argument of `sentence`. Adds the verdict
+/// with the short timeout if that one differs.
+QString figureSentence(const QString &sentence, JudgedFigure (*judge)(const PairedTrials &),
+                       const ComparisonTrials &trials)
+{
+    const JudgedFigure own = judge(trials);
+    const JudgedFigure second =
+        trials.withShortTimeout.branch.runs > 0 ? judge(trials.withShortTimeout) : own;
+    if (second.verdict == own.verdict)
+        return sentence.arg(verdictWords(own.verdict));
+    const auto withValues = [](const QString &words, const JudgedFigure &figure) {
+        return figure.values.isEmpty() ? words
+                                       : ComparisonWords::tr("%1 (%2)").arg(words, figure.values);
+    };
+    const QString forClients =
+        ComparisonWords::tr("%1 for your clients").arg(verdictWords(own.verdict));
+    return ComparisonWords::tr("%1 With a timeout of %2: %3.")
+        .arg(sentence.arg(withValues(forClients, own)), lengthWords(SteadyClient::kShortTimeout),
+             withValues(verdictWords(second.verdict), second));
+}
+
+/// True if `side` is worse than the other side in one of the two figures, with either timeout.
 bool isWorseInAFigure(ComparedSide side, const ComparisonTrials &trials)
 {
     using enum FigureVerdict::Trend;
     const FigureVerdict::Trend trend = side == ComparedSide::Branch ? Worse : Better;
-    return waitVerdictOf(trials).has(trend) || answerVerdictOf(trials).has(trend);
+    const auto isWorseIn = [trend](const PairedTrials &pair) {
+        return judgedWaitOf(pair).verdict.has(trend) || judgedAnswersOf(pair).verdict.has(trend);
+    };
+    return isWorseIn(trials) || isWorseIn(trials.withShortTimeout);
 }
 
 /// Returns why the reruns cannot judge the branch, or "" if they can.
@@ -252,14 +299,12 @@ QString committedCommandsWords(const BranchComparison &comparison)
         .arg(words, parentEnd, ownEnd);
 }
 
-QString steadyClientWords(const BranchComparison &comparison)
+QString steadyClientWords()
 {
-    return ComparisonWords::tr("Both figures are those of an extra client, which writes and reads "
-                               "in turn, at most every %1, and tries the next server after %2.")
-        .arg(lengthWords(SteadyClient::kInterval),
-             comparison.differsInClientTimeout()
-                 ? ComparisonWords::tr("the clients' timeout of each branch")
-                 : lengthWords(SteadyClient::kTimeout));
+    return ComparisonWords::tr("The charts show an extra client with your clients' timeout. It "
+                               "writes and reads in turn, at most every %1. A quiet cluster can "
+                               "hold more elections than this busy one.")
+        .arg(lengthWords(SteadyClient::kInterval));
 }
 
 QStringList verdictSentences(const BranchComparison &comparison, const ComparisonTrials &trials)
@@ -281,9 +326,9 @@ QStringList verdictSentences(const BranchComparison &comparison, const Compariso
                                          "parent. That includes the extra client's commands.")
                          .arg(QString::number(trials.branch.violatedRuns),
                               QString::number(trials.parent.violatedRuns));
-    sentences
-        << ComparisonWords::tr("Longest wait: %1.").arg(verdictWords(waitVerdictOf(trials)))
-        << ComparisonWords::tr("Answered commands: %1.").arg(verdictWords(answerVerdictOf(trials)));
+    sentences << figureSentence(ComparisonWords::tr("Longest wait: %1."), judgedWaitOf, trials)
+              << figureSentence(ComparisonWords::tr("Answered commands: %1."), judgedAnswersOf,
+                                trials);
     return sentences;
 }
 

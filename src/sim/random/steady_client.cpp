@@ -30,7 +30,7 @@ SteadyClient::SteadyClient(Engine &engine, std::string name, std::optional<Durat
     : m_engine(engine), m_id(Names::clientId(engine.clients().size())), m_key(std::move(name)),
       m_earliestSend(engine.now())
 {
-    const ClientOptions options{.timeout = sharedTimeout.value_or(kTimeout),
+    const ClientOptions options{.timeout = sharedTimeout.value_or(kShortTimeout),
                                 .keepsTimeout = !sharedTimeout};
     const auto added =
         engine.act(act::AddClient{m_key, firstServerToAsk(engine.servers()), false, options});

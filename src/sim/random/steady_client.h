@@ -16,15 +16,15 @@ class SteadyClient {
 public:
     /// The shortest time between the starts of two commands.
     static constexpr Duration kInterval = Duration::millis(20);
-    /// The time after which the client tries the next server. It is shorter than the usual election
-    /// timeouts, because a longer one would hide their differences.
-    static constexpr Duration kTimeout = Duration::millis(100);
+    /// A time after which to try the next server. It is shorter than the usual election timeouts,
+    /// because a longer one can hide their differences.
+    static constexpr Duration kShortTimeout = Duration::millis(100);
 
     /// Adds the client to `engine`, which must have room for it. `name` is also its key, so no
     /// endpoint and no command of the run may use it.
     ///
-    /// Without `sharedTimeout`, the client keeps kTimeout. Otherwise it starts with that timeout,
-    /// and follows each change of RaftOptions::clientTimeout.
+    /// Without `sharedTimeout`, the client keeps kShortTimeout. Otherwise it starts with that
+    /// timeout, and follows each change of RaftOptions::clientTimeout.
     SteadyClient(Engine &engine, std::string name, std::optional<Duration> sharedTimeout);
 
     /// Returns the time at which to call send(), or Instant::never() while a command is open.
