@@ -19,7 +19,7 @@ from compile_flags import Source, build_jobs, llvm_tool, sources_of
 
 BASE = "38fe43f"
 # The analyzer has read the code of this commit. It needs a second for each file, so move this on with each release.
-ANALYZED = "c2f5ba1e"
+ANALYZED = "aa6f01dc"
 ANALYZER_BUDGET = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000"]  # for each function
 # The analyzer does not follow Qt's reference counts, nor the slot objects that Qt's library takes over.
 QT_OWNERSHIP = re.compile(r"\S*/QtCore/q(object|objectdefs|timer|sharedpointer_impl)\.h:.*\[clang-analyzer-cplusplus\.NewDelete")
