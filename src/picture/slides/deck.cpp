@@ -158,7 +158,9 @@ Headline headlineOfStep(const Deck::Branch &branch, std::size_t number, std::uin
                         const ClusterView &view)
 {
     StoryStep step = branch.timeline.story().step(number);
-    step.failedTries = 0; // Those tries are still to come.
+    // The further tries of a summary step are still to come.
+    step.failedTries = 0;
+    step.secondTryMoment = 0;
     const auto *violated = step.first().as<fact::Violated>();
     std::vector<Violation> own;
     std::ranges::copy_if(branch.violations, std::back_inserter(own), [&](const Violation &one) {
