@@ -2,6 +2,7 @@
 
 #include "explain/action_words.h"
 #include "explain/message_words.h"
+#include "explain/term_starter.h"
 #include "model/action_kinds.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
@@ -75,18 +76,25 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
     return {};
 }
 
-/// Returns a sentence on the higher term that has deposed the leader at the start of `wait`, or ""
-/// if the wait began in another way.
+/// Returns a sentence on the higher term that began `wait` and deposed the leader, or "" if the
+/// wait began in another way. The term may begin the wait by reaching the leader's followers.
 std::string depositionReason(const Timeline &timeline, const Wait &wait)
 {
+    const Names &names = timeline.names();
+    const Term firstTerm = timeline.moment(wait.cause).term;
     std::string reason;
     forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
         const auto *yielded = one.as<fact::Yielded>();
-        if (one.moment == wait.cause && yielded != nullptr && yielded->wasLeader
-            && yielded->cause == fact::Yielded::Cause::HigherTerm && yielded->sender.isServer())
-            reason =
-                phrase("Luck", "The wait began when %1 stepped down for the higher term of %2.")
-                    .arg(timeline.names().of(one.who), timeline.names().of(yielded->sender));
+        if (!reason.empty() || yielded == nullptr || !yielded->wasLeader
+            || yielded->cause != fact::Yielded::Cause::HigherTerm
+            || (one.moment != wait.cause && yielded->newTerm != firstTerm))
+            return;
+        const std::string term = numeral(yielded->newTerm);
+        const auto starter = termStarterOf(timeline, one.moment, one.who, yielded->newTerm);
+        reason = starter ? phrase("Luck", "%1 stepped down for term %2, which %3 had started.")
+                               .arg(names.of(one.who), term, names.of(*starter))
+                         : phrase("Luck", "%1 stepped down for the higher term %2.")
+                               .arg(names.of(one.who), term);
     });
     return reason;
 }

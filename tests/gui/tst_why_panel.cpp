@@ -1,6 +1,7 @@
 #include "gui/panels/why/why_panel.h"
 
 #include "explain/headline.h"
+#include "model/story/run_story.h"
 #include "picture/cluster_painter.h"
 #include "picture/stage/stage_layout.h"
 #include "sim/recorded.h"
@@ -190,6 +191,72 @@ private Q_SLOTS:
         snapshot.can.takes = [](const Action &) { return false; };
         m_link.show(snapshot);
         QVERIFY(!sentence->isVisible() && row(0).contains(u"it needs 3"));
+    }
+
+    void saysThatTheSelectedEntryWasDeleted_data()
+    {
+        QTest::addColumn<std::uint32_t>("index");
+        QTest::addColumn<bool>("isAskedBefore");
+        QTest::addColumn<bool>("hasSnapshot");
+        QTest::newRow("replaced") << 2U << true << false;
+        QTest::newRow("asked afterwards") << 2U << false << false;
+        QTest::newRow("replaced by a snapshot") << 2U << true << true;
+        QTest::newRow("beyond the new log") << 3U << true << false;
+    }
+    void saysThatTheSelectedEntryWasDeleted()
+    {
+        QFETCH(std::uint32_t, index);
+        QFETCH(bool, isAskedBefore);
+        QFETCH(bool, hasSnapshot);
+        Recorded run(clusterOf(3));
+        // The window does this before the panel gets the snapshot.
+        connect(&m_link, &SessionLink::frameChanged, m_selection.get(),
+                [this](const Snapshot &shown) { m_selection->keepTo(shown.view.get()); });
+        const auto show = [&] {
+            Snapshot snapshot = snapshotOf(run);
+            snapshot.view = std::make_shared<ClusterView>(snapshot.timeline.at(run.now()));
+            m_link.show(snapshot);
+        };
+        elect(run, S1);
+        perform(run, act::Isolate{S1});
+        perform(run, act::Propose{S1, "Pay 17 euros to Anna"});
+        perform(run, act::Propose{S1, "Pay 17 euros to Anna"});
+        show();
+        m_selection->choose(EntryHit{S1, Index{index}});
+        if (isAskedBefore)
+            m_selection->ask();
+        elect(run, S2);
+        if (hasSnapshot)
+            perform(run, act::Compact{S2});
+        perform(run, act::Heal{});
+        for (int i = 0; i < 3; ++i) {
+            runFor(run, Duration::millis(200));
+            show();
+        }
+        if (!isAskedBefore)
+            m_selection->ask();
+        QVERIFY2(title().startsWith(QStringLiteral("Why was entry %1 of S1 deleted?").arg(index)),
+                 qPrintable(title()));
+        QCOMPARE(row(0), u"S1 no longer has \"Pay 17 euros to Anna\" from term 1");
+        QCOMPARE(row(1) == u"In its place is a no-op from term 2", index == 2);
+        m_selection->choose(EntryHit{S1, Index{2}});
+        m_selection->ask();
+        QCOMPARE(title(), u"Why is entry 2 of S1 committed?");
+    }
+
+    void namesTheServerThatStartedAPassedOnTerm()
+    {
+        Recorded run(clusterOf(3));
+        elect(run, S1);
+        perform(run, act::SetLink{S1, S3, false, false});
+        perform(run, act::Propose{S1, "only on S1 and S2"});
+        perform(run, act::Timeout{S3});
+        runFor(run, Duration::millis(90));
+        Snapshot snapshot = snapshotOf(run);
+        snapshot.news.steps = snapshot.timeline.story().stepCount();
+        m_link.show(snapshot);
+        QCOMPARE(title(), u"Why did S1 become a follower?");
+        QCOMPARE(row(2), u"S3 started this term. S2 only passed it on.");
     }
 
     void tellsOfALineOfWhatHappened()

@@ -149,7 +149,14 @@ const Claims<About> &claims()
         // The whole wait of a client
         {"(\\S+) waited .* in all for this reply",
          [](const Found &m, About t) { return t.passes<ClientReply>({}, m.captured(1)); }},
-        {"(?:Its last try took|\\d+ further tries failed within) .*",
+        {"As leader, (\\S+) held the entry .*", // explain/tst_held_entry checks the details.
+         [](const Found &m, About t) {
+             const NodeId leader = t.id(m.captured(1));
+             const ServerView was = t.timeline->at(t.moment - 1).servers[leader.value];
+             return was.leads()
+                    && was.status.commitIndex < t.view.server(leader)->status.commitIndex;
+         }},
+        {"(?:The last try of \\S+ took|\\d+ further tries failed within) .*",
          [](const Found &, About t) {
              return t.who.isClient() && t.timeline->moment(t.moment).marks.contains(Mark::Timer);
          }},

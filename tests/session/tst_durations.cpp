@@ -317,9 +317,14 @@ private Q_SLOTS:
         const QString deposed =
             reason("isolate S2\ncall C1 put x 1\nrun 1s\nheal\nrun until leaders 0\n"
                    "timeout S2\nrun until leader");
-        QVERIFY2(deposed.contains(u"S1 stepped down for the higher term of S2")
-                     && !deposed.contains(u"lost"),
+        QVERIFY2(deposed.contains(u"S1 stepped down for term ")
+                     && deposed.contains(u"which S2 had started") && !deposed.contains(u"lost"),
                  qPrintable(deposed));
+        // S3 cannot reach S1, which gets the term from S2.
+        const QString passedOn = reason("link S1 S3 down\ncall C1 put x 1\nrun 50ms\ntimeout S3\n"
+                                        "run until leaders 0");
+        QVERIFY2(passedOn.startsWith(u"S1 stepped down for term 2, which S3 had started."),
+                 qPrintable(passedOn));
         const QByteArray call = "call C1 put x 1 at=S2\nrun until client C1 done";
         QVERIFY(reason(call, Names::clientId(0)).contains(u"first asked S2"));
         QVERIFY(reason("crash S2\n" + call, Names::clientId(0)).contains(u"no reply from S2"));

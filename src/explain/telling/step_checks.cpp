@@ -4,6 +4,7 @@
 #include "explain/rule_words.h"
 #include "explain/tally.h"
 #include "explain/telling/caption_writer.h"
+#include "explain/term_starter.h"
 
 #include <algorithm>
 #include <optional>
@@ -34,7 +35,8 @@ std::string majoritySizeWords(const fact::Quorum &quorum)
 class CheckLister {
 public:
     CheckLister(const StoryFact &fact, const Timeline &timeline, StepChecks &checks)
-        : m_names(timeline.names()), m_actorName(m_names.of(fact.who)), m_checks(checks)
+        : m_fact(fact), m_timeline(timeline), m_names(timeline.names()),
+          m_actorName(m_names.of(fact.who)), m_checks(checks)
     {
         if (fact.who.isServer() && fact.who.value < timeline.options(fact.moment).size())
             m_disabledRules = timeline.options(fact.moment)[fact.who.value].broken;
@@ -139,6 +141,10 @@ public:
         addCondition(true, phrase("News", "It has seen a higher term."),
                      termValues(it.newTerm, it.term), "§5.1");
         addConsequence(phrase("News", "So it takes that term, and gives up its role."), {}, "§5.1");
+        if (const auto starter = termStarterOf(m_timeline, m_fact.moment, m_fact.who, it.newTerm);
+            starter && it.sender.isServer() && starter != it.sender)
+            addNote(phrase("News", "%1 started this term. %2 only passed it on.")
+                        .arg(m_names.of(*starter), m_names.of(it.sender)));
         if (it.isCausedByNonMember)
             addNote(phrase("News", "%1 is no member, so it gets no heartbeats. Pre-vote with "
                                    "check-quorum protects a leader from its elections.")
@@ -357,6 +363,8 @@ private:
         return phrase("News", "AppendEntries, rule %1").arg(numeral(number));
     }
 
+    const StoryFact &m_fact;
+    const Timeline &m_timeline;
     const Names &m_names;
     const std::string &m_actorName;
     StepChecks &m_checks;

@@ -40,7 +40,7 @@ struct Client {
     NodeId client;
 };
 /// Asks why a client had to wait from first sending its last command until the reply. The
-/// explanation is empty if the client's timer never expired and no fault delayed the reply.
+/// explanation is empty if the client's timer never expired and nothing is seen to delay the reply.
 struct WholeWait {
     NodeId client;
 };

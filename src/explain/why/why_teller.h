@@ -1,6 +1,7 @@
 #pragma once
 
 #include "explain/why/why.h"
+#include "model/durations.h"
 #include "model/past.h"
 
 #include <functional>
@@ -110,12 +111,27 @@ private:
     void sent(At at, const Passage &passage, std::size_t leadsTo);
 
     // why_wait.cpp (§8)
+    /// Adds steps for the tries of the client of `wait`, the last one first. Returns false if there
+    /// was only one try, and no fault delayed it.
+    bool tries(const Wait &wait, At replied, std::size_t leadsTo);
     /// Adds steps that explain the failed try of `client` that ended when its timer expired at the
     /// moment `expiry`.
     void expiredTry(At expiry, NodeId client, std::size_t leadsTo);
     /// Adds a step that says why the current server of `client` cannot reply at the moment `at`,
     /// such as a crash or a cut link. Returns false if the cluster state shows no such obstacle.
     bool obstacleToReply(At at, NodeId client, std::size_t leadsTo);
+
+    // why_hold.cpp (§5.3)
+    /// The step that says how long the committing leader held a client's entry.
+    struct HoldStep {
+        At commit = 0;
+        NodeId leader;
+        std::string text;
+        bool isMostOfWait = false; ///< True if the hold took over half of the client's wait.
+        bool hasReason = false;    ///< True if `text` says why the last copy was late.
+    };
+    /// Returns nothing if the command of `wait` had no entry, or if its commit took no time.
+    [[nodiscard]] std::optional<HoldStep> holdStepOf(const Wait &wait);
 
     // why_disk.cpp (Figure 2, State). Those that return false have found no cause in a disk.
     /// The save in progress. Returns its step; leadsTo if there is no save.

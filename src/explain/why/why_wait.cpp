@@ -11,34 +11,42 @@ namespace flotilla {
 
 void WhyTeller::tell(std::uint64_t moment, const why::WholeWait &subject)
 {
+    const std::optional<Wait> wait = waitForAnswer(m_past.timeline(), moment, subject.client);
+    if (!wait || !wait->end || forwardsRequests(moment))
+        return;
+    const std::size_t whole = add(*wait->end, subject.client,
+                                  phrase("Why", "%1 waited %2 in all for this reply")
+                                      .arg(name(subject.client), durationWords(wait->length)),
+                                  "§8", kNone);
+    const std::optional<HoldStep> hold = holdStepOf(*wait);
+    const bool isHoldFirst = hold && hold->isMostOfWait;
+    if (isHoldFirst)
+        add(hold->commit, hold->leader, hold->text, "§5.3", whole);
+    if (!tries(*wait, *wait->end, whole) && !(isHoldFirst && hold->hasReason))
+        m_steps.clear();
+    else if (hold && !isHoldFirst)
+        add(hold->commit, hold->leader, hold->text, "§5.3", whole);
+}
+
+bool WhyTeller::tries(const Wait &wait, At replied, std::size_t leadsTo)
+{
     // The number of failed tries that are explained one by one at the start of the wait, and again
     // at its end. The tries in between are summarised in one step.
     constexpr std::size_t kToldTries = 2;
-    const NodeId client = subject.client;
-    const Timeline &timeline = m_past.timeline();
-    const std::optional<Wait> wait = waitForAnswer(timeline, moment, client);
-    if (!wait || !wait->end || forwardsRequests(moment))
-        return;
+    const NodeId client = wait.client;
     std::vector<At> expiries;
-    timeline.forEach(wait->cause + 1, *wait->end, [&](const Moment &one) {
+    m_past.timeline().forEach(wait.cause + 1, replied, [&](const Moment &one) {
         if (one.who == client && one.marks.contains(Mark::Timer))
             expiries.push_back(one.number);
     });
-    const std::size_t whole = add(*wait->end, client,
-                                  phrase("Why", "%1 waited %2 in all for this reply")
-                                      .arg(name(client), durationWords(wait->length)),
-                                  "§8", kNone);
-    if (expiries.empty()) {
-        if (!obstacleToReply(wait->cause, client, whole))
-            m_steps.clear();
-        return;
-    }
+    if (expiries.empty())
+        return obstacleToReply(wait.cause, client, leadsTo);
     const auto timeOf = [&](At at) { return m_past.moment(at).at; };
     const std::size_t last =
         add(expiries.back(), client,
-            phrase("Why", "Its last try took %1, with any redirects")
-                .arg(durationWords(timeOf(*wait->end) - timeOf(expiries.back()))),
-            "§8", whole);
+            phrase("Why", "The last try of %1 took %2, with any redirects")
+                .arg(name(client), durationWords(timeOf(replied) - timeOf(expiries.back()))),
+            "§8", leadsTo);
     obstacleToReply(expiries.back(), client, last);
     for (std::size_t i = expiries.size(); i-- > 0;) {
         if (i > kToldTries && i + kToldTries < expiries.size()) {
@@ -46,12 +54,13 @@ void WhyTeller::tell(std::uint64_t moment, const why::WholeWait &subject)
                 phrase("Why", "%1 further tries failed within %2")
                     .arg(numeral(i + 1 - kToldTries),
                          durationWords(timeOf(expiries[i]) - timeOf(expiries[kToldTries - 1]))),
-                "§8", whole);
+                "§8", leadsTo);
             i = kToldTries;
         } else {
-            expiredTry(expiries[i], client, whole);
+            expiredTry(expiries[i], client, leadsTo);
         }
     }
+    return true;
 }
 
 void WhyTeller::expiredTry(At expiry, NodeId client, std::size_t leadsTo)

@@ -7,6 +7,8 @@
 #include "gui/base/words.h"
 #include "gui/panels/why/why_computer.h"
 #include "model/committed.h"
+#include "model/past.h"
+#include "picture/stage/log_table.h"
 
 #include <QCoreApplication>
 
@@ -45,6 +47,8 @@ public:
     void answer(const MessageHit &message) { letter(m_moment, message.id, m_view); }
     void answer(const EntryHit &entry);
     void answer(const EventHit &event);
+    /// Returns false, and adds nothing, unless the entry of the moment `heldAt` has been deleted.
+    bool deletion(const EntryHit &entry, std::uint64_t heldAt);
     [[nodiscard]] WhyAnswer finish() { return std::move(m_answer); }
 
 private:
@@ -225,6 +229,43 @@ void Answering::answer(const EntryHit &entry)
     m_answer.lines += chain;
 }
 
+bool Answering::deletion(const EntryHit &entry, std::uint64_t heldAt)
+{
+    Past past(m_timeline);
+    const Index index = entry.index;
+    const ServerView *holder = past.server(heldAt, entry.server);
+    if (holder == nullptr || !holder->log.has(index))
+        return false;
+    const Entry &old = holder->log.at(index);
+    const auto entryIn = [&](const ClusterView &view) -> std::optional<Entry> {
+        const Log &log = view.server(entry.server)->log;
+        if (index < log.firstIndex()) // A snapshot stands for the committed entry.
+            return committedEntry(view, index).value_or(old);
+        return log.has(index) ? std::optional(log.at(index)) : std::nullopt;
+    };
+    const auto isKept = [&](const ClusterView &view) { return entryIn(view) == old; };
+    const auto deleted = isKept(m_view) ? std::nullopt : past.until(heldAt, isKept);
+    if (!deleted || *deleted > m_moment)
+        return false;
+    const QString who = name(entry.server);
+    m_answer.title =
+        WhyWords::tr("Why was entry %1 of %2 deleted?").arg(QString::number(index.value), who);
+    addLine(WhyLine::Kind::Missing,
+            WhyWords::tr("%1 no longer has %2 from term %3")
+                .arg(who, told(entryNoun(old)), QString::number(old.term.value)));
+    if (const auto successor = entryIn(m_view))
+        addLine(WhyLine::Kind::Missing,
+                WhyWords::tr("In its place is %1 from term %2")
+                    .arg(told(entryNoun(*successor)), QString::number(successor->term.value)));
+    if (m_timeline.traits().showsFields) {
+        if (const std::uint32_t id = m_timeline.moment(*deleted).messageId; id != 0)
+            because(*deleted, why::Letter{id});
+        else if (!past.server(*deleted, entry.server)->up)
+            because(*deleted, why::Standing{entry.server});
+    }
+    return true;
+}
+
 void Answering::answer(const EventHit &event)
 {
     const auto violation = std::ranges::find(m_violations, event.seq, &Violation::seq);
@@ -304,11 +345,28 @@ WhyAnswer answerWhy(const Snapshot &snapshot, const WhyHit &question)
     return answer;
 }
 
+std::optional<WhyAnswer> answerOfDeletedEntry(const Snapshot &snapshot, const WhyHit &question,
+                                              std::uint64_t heldAt)
+{
+    const auto *entry = std::get_if<EntryHit>(&question);
+    if (!entry || heldAt < snapshot.timeline.first() || heldAt >= snapshot.moment())
+        return std::nullopt;
+    Answering answering(snapshot);
+    return answering.deletion(*entry, heldAt) ? std::optional(answering.finish()) : std::nullopt;
+}
+
 Term termOfEntry(const ClusterView &view, const WhyHit &question)
 {
     const auto *entry = std::get_if<EntryHit>(&question);
     const ServerView *holder = entry ? view.server(entry->server) : nullptr;
     return holder ? holder->log.termAt(entry->index) : Term{};
+}
+
+bool isBeyondItsLog(const ClusterView &view, const WhyHit &subject)
+{
+    const auto *entry = std::get_if<EntryHit>(&subject);
+    const ServerView *holder = entry ? view.server(entry->server) : nullptr;
+    return holder != nullptr && entry->index > holder->log.lastIndex();
 }
 
 } // namespace flotilla

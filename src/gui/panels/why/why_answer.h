@@ -44,6 +44,10 @@ struct WhyAnswer {
 
 /// Of the instant that the snapshot shows. What happened comes from its timeline alone.
 [[nodiscard]] WhyAnswer answerWhy(const Snapshot &snapshot, const WhyHit &question);
+/// Says that the entry which `question` named at the earlier moment `heldAt` was deleted, and what
+/// took its place. Returns nothing if the snapshot shows no such deletion.
+[[nodiscard]] std::optional<WhyAnswer>
+answerOfDeletedEntry(const Snapshot &snapshot, const WhyHit &question, std::uint64_t heldAt);
 /// Returns the conditions that were checked in the step that the snapshot shows.
 [[nodiscard]] WhyAnswer answerOfStep(const Snapshot &snapshot);
 /// For a recorded Raft, which may break any rule: tells what it has done, and gives no reasons.
@@ -52,5 +56,7 @@ struct WhyAnswer {
 /// Returns the term of the entry that a question is about; 0 if there is none, also for other
 /// questions.
 [[nodiscard]] Term termOfEntry(const ClusterView &view, const WhyHit &question);
+/// True if `subject` is an entry that its server does not have at the shown time.
+[[nodiscard]] bool isBeyondItsLog(const ClusterView &view, const WhyHit &subject);
 
 } // namespace flotilla

@@ -35,14 +35,6 @@ QString subjectStateKey(const ClusterView &view, const WhyHit &subject)
     return holder ? QString::number(isCommitted(view, *holder, entry->index)) : QString();
 }
 
-/// True if `subject` is an entry that its server does not have at the shown time.
-bool isBeyondItsLog(const ClusterView &view, const WhyHit &subject)
-{
-    const auto *entry = std::get_if<EntryHit>(&subject);
-    const ServerView *holder = entry ? view.server(entry->server) : nullptr;
-    return holder != nullptr && entry->index > holder->log.lastIndex();
-}
-
 } // namespace
 
 WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas)

@@ -98,12 +98,25 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
 /// A question ends with the selection.
 void WhyPanel::followSelection()
 {
+    if (const auto *entry = std::get_if<EntryHit>(&selection().chosen());
+        !std::holds_alternative<EntryHit>(m_question))
+        watch(entry ? WhyHit(*entry) : WhyHit());
+    // A deleted entry loses its selection, but the answer says where it went.
+    if (shown().view && shown().moment() >= m_watchedAt
+        && isBeyondItsLog(*shown().view, m_question))
+        return;
     const bool hasSelection = selection().chosen() != Hit();
     if (!std::exchange(m_hadSelection, hasSelection) || hasSelection || followsStep()
         || m_answer.story)
         return;
     m_question = {};
     answer();
+}
+
+void WhyPanel::watch(const WhyHit &subject)
+{
+    if (std::exchange(m_watched, subject) != subject)
+        m_watchedAt = shown().moment();
 }
 
 void WhyPanel::setUpList()
@@ -195,6 +208,7 @@ void WhyPanel::offerLuck()
 void WhyPanel::beginRun()
 {
     m_question = {};
+    m_watched = {};
     m_isAsked = false;
     m_violationsTold = 0;
     m_model->setSource({});
@@ -204,6 +218,7 @@ void WhyPanel::beginRun()
 void WhyPanel::ask(const WhyHit &question)
 {
     m_question = question;
+    watch(question);
     m_isAsked = true;
     m_acts = shown().acts;
     if (isBelowStage())
@@ -229,7 +244,8 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
         m_question = {};
     // What is missing changes with each moment; how something came about does not.
     if (m_isAsked || followsStep()
-        || (m_answer.isOpen && !snapshot.past && shown().moment() != m_answeredAt))
+        || (m_answer.isOpen && shown().moment() != m_answeredAt
+            && (!snapshot.past || answerOfDeletedEntry(snapshot, m_question, m_watchedAt))))
         answer();
     m_advice->refresh();
     showTitle();
@@ -285,17 +301,23 @@ void WhyPanel::answer()
 {
     if (!shown().view)
         return;
-    // A question about an entry is not about the one that replaces it.
+    // A question about an entry is not about the one that replaces it, until it is asked again.
+    const std::uint64_t heldAt = m_watchedAt;
+    const bool isDeleted = answerOfDeletedEntry(shown(), m_question, heldAt).has_value();
     const Term term = termOfEntry(*shown().view, m_question);
     const Term before = std::exchange(m_entryTerm, term);
-    if (!m_isAsked && before != Term{} && term != before && !shown().past)
+    if (!isDeleted && !m_isAsked && before != Term{} && term != before && !shown().past)
         m_question = {};
+    if (m_question == m_watched)
+        m_watchedAt = shown().moment();
     const bool isAsked = std::exchange(m_isAsked, false);
     if (isAsked)
         m_askedPlace = placeNow();
     m_answeredAt = shown().moment();
     m_askedAt = shown().view->now;
-    auto source = [snapshot = shown(), question = m_question, isOfStep = followsStep()] {
+    auto source = [snapshot = shown(), question = m_question, isOfStep = followsStep(), heldAt] {
+        if (auto deleted = answerOfDeletedEntry(snapshot, question, heldAt))
+            return std::move(*deleted);
         return isOfStep ? answerOfStep(snapshot) : answerWhy(snapshot, question);
     };
     WhyAnswer found = source();

@@ -52,6 +52,8 @@ private:
     void answer();
     [[nodiscard]] bool followsStep() const { return m_question == WhyHit(); }
     void followSelection();
+    /// Begins to watch `subject` for its deletion, unless it is watched already.
+    void watch(const WhyHit &subject);
     [[nodiscard]] QString titleOf(const WhyAnswer &answer) const;
     void showTitle();
     [[nodiscard]] Place placeNow() const;
@@ -86,6 +88,10 @@ private:
     WhyAnswer m_answer;
     Place m_askedPlace; ///< of the question, also if it has been answered again since
     Lit m_lit;          ///< by this panel
+    /// The log entry that is asked about, or else selected.
+    WhyHit m_watched;
+    /// The moment at which m_watched was selected or last explained.
+    std::uint64_t m_watchedAt = 0;
     bool m_hadSelection = false;
     bool m_hasStepped = false; ///< since the inspector was unfolded
     bool m_isInspecting = false;
