@@ -1368,10 +1368,6 @@
         <translation>%1父分支结束于 %2 秒，此分支结束于 %3 秒。</translation>
     </message>
     <message>
-        <source>the clients&apos; timeout of each branch</source>
-        <translation>各分支的客户端超时</translation>
-    </message>
-    <message>
         <source>Answered commands: %1.</source>
         <translation>得到回复的命令：%1。</translation>
     </message>
@@ -1380,12 +1376,28 @@
         <translation>两者在某个客户端的链路上有差别。这一点不会被测量，因为额外的客户端有自己的链路。</translation>
     </message>
     <message>
-        <source>Both figures are those of an extra client, which writes and reads in turn, at most every %1, and tries the next server after %2.</source>
-        <translation>两个指标都来自一个额外的客户端：它交替写入和读取，最快每 %1 一次，并在 %2 后尝试下一台服务器。</translation>
-    </message>
-    <message>
         <source>Safety is violated in %1 runs here, and in %2 of the parent. That includes the extra client&apos;s commands.</source>
         <translation>此分支有 %1 次运行违反了安全性质，父分支有 %2 次。其中包括额外客户端的命令。</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 for your clients</source>
+        <translation>对你的客户端来说%1</translation>
+    </message>
+    <message>
+        <source>%1 With a timeout of %2: %3.</source>
+        <translation>%1超时为 %2 时：%3。</translation>
+    </message>
+    <message>
+        <source>The charts show an extra client with your clients&apos; timeout. It writes and reads in turn, at most every %1. A quiet cluster can hold more elections than this busy one.</source>
+        <translation>图表显示的是一个额外的客户端，它的超时与你的客户端相同。它交替写入和读取，最快每 %1 一次。空闲的集群可能比这个繁忙的集群举行更多次选举。</translation>
     </message>
 </context>
 <context>
@@ -6439,10 +6451,6 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <translation>在你的运行中，任期 %1 的消息被扣留。</translation>
     </message>
     <message>
-        <source>The wait began when %1 stepped down for the higher term of %2.</source>
-        <translation>等待始于 %1 因 %2 的任期更高而退位。</translation>
-    </message>
-    <message>
         <source>In your run, the election that %2 won began after %1.</source>
         <translation>在你的运行中，%2 获胜的那次选举在 %1 后开始。</translation>
     </message>
@@ -6461,6 +6469,14 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>In your run, slow saves held up the election of term %1.</source>
         <translation>在你的运行中，缓慢的持久化耽误了任期 %1 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down for term %2, which %3 had started.</source>
+        <translation>%1 因任期 %2 而退位，该任期由 %3 发起。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down for the higher term %2.</source>
+        <translation>%1 因更高的任期 %2 而退位。</translation>
     </message>
 </context>
 <context>
@@ -7164,14 +7180,6 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>Time jumps by %2 on %1.</source>
         <translation>%1 上的时间向前跳 %2。</translation>
-    </message>
-    <message>
-        <source>The network duplicates a message.</source>
-        <translation>网络复制了一条消息。</translation>
-    </message>
-    <message>
-        <source>The network delays messages by %1.</source>
-        <translation>网络把消息延迟 %1。</translation>
     </message>
     <message>
         <source>A made-up %2 reaches %1.</source>
@@ -8284,6 +8292,54 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>The messages of %1 are lost.</source>
         <translation>%1 的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>You duplicate %1.</source>
+        <translation>你复制%1。</translation>
+    </message>
+    <message>
+        <source>The network duplicates %1.</source>
+        <translation>网络复制%1。</translation>
+    </message>
+    <message>
+        <source>You delay %1 by %2.</source>
+        <translation>你把%1延迟 %2。</translation>
+    </message>
+    <message>
+        <source>The network delays %1 by %2.</source>
+        <translation>网络把%1延迟 %2。</translation>
+    </message>
+    <message>
+        <source>%1 stays a candidate until a leader or a timer ends that.</source>
+        <translation>%1 仍是候选者，直到出现领导者或计时器到期。</translation>
+    </message>
+    <message>
+        <source>A message from the leader %1 has arrived.</source>
+        <translation>领导者 %1 的一条消息已到达。</translation>
+    </message>
+    <message>
+        <source>each of %1</source>
+        <translation>%1 各自</translation>
+    </message>
+    <message>
+        <source>%1 has dropped further entries, up to %2, since it sent the last one.</source>
+        <translation>发出上一个快照之后，%1 又丢弃了直到 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 is still saving its own copy.</source>
+        <translation>%1 仍在持久化自己的副本。</translation>
+    </message>
+    <message>
+        <source>%1 confirmed it, without the leader&apos;s copy.</source>
+        <translation>%1 已确认，其中不含领导者的副本。</translation>
+    </message>
+    <message>
+        <source>A message from the former leader %1 has arrived.</source>
+        <translation>前领导者 %1 的一条消息已到达。</translation>
+    </message>
+    <message>
+        <source>%1 started this term. %2 only passed it on.</source>
+        <translation>这个任期由 %1 发起，%2 只是转达。</translation>
     </message>
 </context>
 <context>
@@ -13909,10 +13965,6 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <translation>%1 为这个回复总共等待了 %2</translation>
     </message>
     <message>
-        <source>Its last try took %1, with any redirects</source>
-        <translation>它的最后一次尝试（含重定向）用了 %1</translation>
-    </message>
-    <message>
         <source>%1 further tries failed within %2</source>
         <translation>另有 %1 次尝试在 %2 内失败</translation>
     </message>
@@ -13935,6 +13987,42 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
     <message>
         <source>%1 could not reach a majority: too few voters were running</source>
         <translation>%1 无法联系到多数派：运行中的投票者太少</translation>
+    </message>
+    <message>
+        <source>%1. %2 was down for %3 of that time</source>
+        <translation>%1。其间 %2 宕机了 %3</translation>
+    </message>
+    <message>
+        <source>%1. %2 was paused for %3 of that time</source>
+        <translation>%1。其间 %2 被暂停了 %3</translation>
+    </message>
+    <message>
+        <source>%1. %2 was cut off from the leader for %3 of that time</source>
+        <translation>%1。其间 %2 与领导者断开了 %3</translation>
+    </message>
+    <message>
+        <source>%1. %2 was catching up on earlier entries for %3 of that time</source>
+        <translation>%1。其间 %2 追赶较早的条目用了 %3</translation>
+    </message>
+    <message>
+        <source>%1. %2 was saving for %3 of that time</source>
+        <translation>%1。其间 %2 持久化用了 %3</translation>
+    </message>
+    <message>
+        <source>As leader, %1 held the entry for %2 before its commit</source>
+        <translation>%1 作为领导者持有该条目 %2 后才提交</translation>
+    </message>
+    <message>
+        <source>%1. The last copy that it needed was its own</source>
+        <translation>%1。它所需的最后一个副本是自己的</translation>
+    </message>
+    <message>
+        <source>%1. The last copy that it needed came from %2</source>
+        <translation>%1。它所需的最后一个副本来自 %2</translation>
+    </message>
+    <message>
+        <source>The last try of %1 took %2, with any redirects</source>
+        <translation>%1 的最后一次尝试（含重定向）用了 %2</translation>
     </message>
 </context>
 <context>
@@ -22689,6 +22777,18 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>How did the last try succeed?</source>
         <translation>最后一次尝试是怎样成功的？</translation>
+    </message>
+    <message>
+        <source>Why was entry %1 of %2 deleted?</source>
+        <translation>为什么 %2 的条目 %1 被删除了？</translation>
+    </message>
+    <message>
+        <source>%1 no longer has %2 from term %3</source>
+        <translation>%1 已不再有任期 %3 的%2</translation>
+    </message>
+    <message>
+        <source>In its place is %1 from term %2</source>
+        <translation>取代它的是任期 %2 的%1</translation>
     </message>
 </context>
 <context>
