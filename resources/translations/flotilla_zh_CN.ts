@@ -9047,8 +9047,8 @@ Only an entry of the leader&apos;s own term is committed by counting. An older o
         <translation>%2 次运行中有 %1 次用时 %3 到 %4</translation>
     </message>
     <message>
-        <source>no end</source>
-        <translation>未结束</translation>
+        <source>still waiting</source>
+        <translation>仍在等待</translation>
     </message>
     <message>
         <source>%1 waited %2</source>

@@ -216,7 +216,7 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
 }
 
 /// Paints the axis of a row. A label that would overlap another is left out. Labels are placed
-/// from right to left, so the rightmost one, "no end" for unfinished runs, comes first.
+/// from right to left, so the rightmost one, which is for unfinished runs, comes first.
 void Histograms::paintAxis(QPainter &painter, std::size_t row) const
 {
     const qreal base = m_barBottomYs[row];
@@ -235,7 +235,7 @@ void Histograms::paintAxis(QPainter &painter, std::size_t row) const
         painter.drawText(QPointF(left, base + m_em * 1.2), words);
     };
     if (std::ranges::any_of(m_rows, [](const Row &any) { return any.distribution.notReached(); }))
-        label(barSlotRect({row, m_barSlotCount - 1}).center().x(), Text::tr("no end"));
+        label(barSlotRect({row, m_barSlotCount - 1}).center().x(), Text::tr("still waiting"));
     const auto zeros = [](std::int64_t edge) {
         int count = 0;
         for (std::int64_t unit = 10; count < 12 && edge % unit == 0; unit *= 10)

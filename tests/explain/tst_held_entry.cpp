@@ -239,17 +239,19 @@ void playFaults(Engine &engine, std::uint32_t seed)
 /// Returns the step that `hold` calls for, and sets `reason` to the obstacle that it names.
 std::string expectedStepOf(const HoldReferee::Hold &hold, const Names &names, std::string &reason)
 {
-    std::string text =
-        "As leader, " + names.of(hold.leader) + " held the entry for " + durationWords(hold.length)
-        + " before its commit. The last copy that it "
-        + (hold.lastCopy == hold.leader ? "needed was its own"
-                                        : "needed came from " + names.of(hold.lastCopy));
+    const std::string &leader = names.of(hold.leader);
+    const std::string held = "As leader, " + leader + " held the entry for "
+                             + durationWords(hold.length) + " before its commit";
+    const bool isOwnCopy = hold.lastCopy == hold.leader;
+    const std::string copy = ". The last copy that it needed "
+                             + (isOwnCopy ? "was its own" : "came from " + names.of(hold.lastCopy));
     const auto longest =
         std::ranges::max_element(hold.obstacles, {}, [](const auto &one) { return one.second; });
     if (longest == hold.obstacles.end() || longest->second * 3 < hold.length)
-        return text;
+        return held + copy;
     reason = longest->first;
-    return text + ". " + reason + " for " + durationWords(longest->second) + " of that time";
+    return held + (isOwnCopy || !reason.starts_with(leader) ? copy : "") + ". " + reason + " for "
+           + durationWords(longest->second) + " of that time";
 }
 
 /// Returns the steps of "Why did it take so long?" for C1 at the end of the run, one per line.
@@ -317,6 +319,37 @@ private Q_SLOTS:
         runFor(run, Duration::millis(100));
         QVERIFY2(wholeWaitOf(run).contains(u"S1 held the entry for 300 ms before its commit\n"),
                  qPrintable(wholeWaitOf(run)));
+    }
+
+    void namesTheSaveThatCostALeaderItsMajority()
+    {
+        Recorded run(clusterOf(3, 1));
+        elect(run, S1);
+        const Duration stall = Duration::millis(900);
+        perform(run, act::Disk{{S1}, {.delay = std::pair(stall, stall), .blocking = true}});
+        perform(run, act::Submit{C1, "Pay 17 euros to Anna", {}});
+        runFor(run, Duration::millis(400));
+        elect(run, S2);
+        runFor(run, Duration::millis(400));
+        const QString why = wholeWaitOf(run);
+        QVERIFY2(why.contains(u"Its disk blocks it") && !why.contains(u"lost its majority"),
+                 qPrintable(why));
+    }
+
+    void namesACrashDuringATryThatWasHopelessAlready()
+    {
+        Recorded run(clusterOf(3, 1));
+        elect(run, S1);
+        perform(run, act::SetLink{S1, S2, false, false});
+        perform(run, act::SetLink{S1, S3, false, false});
+        perform(run, act::Submit{C1, "Pay 17 euros to Anna", {}});
+        runFor(run, Duration::millis(400));
+        perform(run, act::Crash{S1});
+        elect(run, S2);
+        runFor(run, Duration::millis(400));
+        const QString why = wholeWaitOf(run);
+        QVERIFY2(why.contains(u"lost its majority") && why.contains(u"S1 crashed"),
+                 qPrintable(why));
     }
 
     void namesNoEntryForAReadWithoutOne()

@@ -182,10 +182,6 @@ std::optional<WhyTeller::HoldStep> WhyTeller::holdStepOf(const Wait &wait)
     const auto last = lastCopyOf(m_past, *hold);
     if (!last)
         return step;
-    step.text =
-        (last == hold->leader ? phrase("Why", "%1. The last copy that it needed was its own")
-                              : phrase("Why", "%1. The last copy that it needed came from %2"))
-            .arg(step.text, name(*last));
     const auto reply = receivedAs<AppendEntriesReply>(hold->commit, hold->leader, last);
     const auto confirmed = reply ? sentBefore(hold->commit, *reply) : std::nullopt;
     const auto times =
@@ -193,6 +189,12 @@ std::optional<WhyTeller::HoldStep> WhyTeller::holdStepOf(const Wait &wait)
     const auto longest =
         std::ranges::max_element(times, {}, [](const auto &one) { return one.second; });
     step.hasReason = longest != times.end() && longest->second * kReasonDivisor >= length;
+    // A follower is not named if its confirmation has mainly waited for the leader.
+    if (last == hold->leader)
+        step.text = phrase("Why", "%1. The last copy that it needed was its own").arg(step.text);
+    else if (!step.hasReason || longest->first.first == last)
+        step.text = phrase("Why", "%1. The last copy that it needed came from %2")
+                        .arg(step.text, name(*last));
     if (step.hasReason)
         step.text = holdReasonWords(longest->first.second)
                         .arg(step.text, name(longest->first.first), durationWords(longest->second));

@@ -89,7 +89,8 @@ void WhyTeller::expiredTry(At expiry, NodeId client, std::size_t leadsTo)
         return then != nullptr && then->status.open && then->status.op == was.status.op
                && then->status.server == was.status.server && then->timer == was.timer;
     });
-    if (!obstacleToReply(sent, client, step))
+    if (!obstacleToReply(sent, client, step)
+        || !serverIn(m_past.view(expiry - 1), was.status.server).up)
         obstacleToReply(expiry - 1, client, step);
 }
 
@@ -119,14 +120,20 @@ bool WhyTeller::obstacleToReply(At at, NodeId client, std::size_t leadsTo)
         return true;
     }
     if (tellSince(isPaused, phrase("Why", "%1 was paused"))
-        || tellSince(isUnreachable, phrase("Why", "The link between %2 and %1 stopped working"))
-        || tellSince(lacksMajority,
+        || tellSince(isUnreachable, phrase("Why", "The link between %2 and %1 stopped working")))
+        return true;
+    const bool isStalled = server.isBlocked() && !canAct(server, m_past.timeline().options(at));
+    // If the majority was lost during a save that stalls the leader, that save is the cause.
+    const bool wasStalledFirst = isStalled && lacksMajority(view)
+                                 && server.disk->save.value_or(SaveInProgress{}).begin
+                                        < m_past.moment(m_past.since(at, lacksMajority)).at;
+    if (!wasStalledFirst
+        && tellSince(lacksMajority,
                      phrase("Why", "%1 still acted as leader, but had lost its majority")))
         return true;
-    if (!server.isBlocked() || canAct(server, m_past.timeline().options(at)))
-        return false;
-    saving(at, id, leadsTo);
-    return true;
+    if (isStalled)
+        saving(at, id, leadsTo);
+    return isStalled;
 }
 
 } // namespace flotilla
