@@ -99,6 +99,7 @@ for part in "$@"; do
         cmake --build "$release" # for the headers that are made
         python3 "$root/tests/build/windows.py" "$release" all || failed+=("$part")
         python3 "$root/tests/build/macos.py" "$release" frames || failed+=("$part")
+        python3 "$root/tests/build/macos.py" "$release" libcxx18 || failed+=("$part")
         ;;
     newest)
         build_release flotilla-cli

@@ -41,7 +41,6 @@ tests - python3-gi
 tests desktop-file-validate desktop-file-utils
 tests appstreamcli appstream
 ci git git
-ci x86_64-w64-mingw32-g++-posix g++-mingw-w64-x86-64-posix
 ci clang++-22 clang-22
 ci - libclang-rt-22-dev
 ci llvm-symbolizer-22 llvm-22

@@ -1,16 +1,18 @@
 #!/usr/bin/env bash
 # Installs tools from conda-forge in build/conda/NAME, unless they are there, and prints that folder.
 # Exits with 77 if there is neither micromamba nor conda, which ctest reports as a skipped test.
-# Usage: tests/build/conda.sh macos|scripts|newest
+# Usage: tests/build/conda.sh macos|libcxx18|windows|scripts|newest
 set -euo pipefail
 
 # The checks of every change have fixed versions. `newest` has none, so that it meets new warnings.
 case ${1-} in
 macos) packages=(clangxx=23 libcxx-devel=22 zig=0.15) ;; # zig brings the C headers of macOS
+libcxx18) packages=(clangxx=18 libcxx-devel=18 zig=0.15) ;;
+windows) packages=(gxx_impl_win-64=13) ;;
 scripts) packages=(actionlint=1.7 shellcheck=0.11 powershell=7 mypy=2 ruff=0.14) ;;
 newest) packages=(qt6-main clangxx gxx cmake ninja) ;;
 *)
-    echo "conda.sh knows macos, scripts and newest, not \"${1-}\"." >&2
+    echo "conda.sh knows macos, libcxx18, windows, scripts and newest, not \"${1-}\"." >&2
     exit 2
     ;;
 esac

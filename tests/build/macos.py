@@ -2,8 +2,9 @@
 """Compiles all of src for macOS on Apple Silicon, with clang, libc++ and the C headers of macOS. Nothing is linked.
 Iterators of std::array and std::string_view are classes, as in Microsoft's library.
 
-Usage: macos.py BUILD [frames]. BUILD is a unity build that has been built, for the files that are made there.
-With "frames", it generates code too, and prints the largest stack frames."""
+Usage: macos.py BUILD [frames|libcxx18]. BUILD is a unity build that has been built, for the files that are made there.
+With "frames", it generates code too, and prints the largest stack frames.
+With "libcxx18", it uses clang and libc++ 18. Emscripten has that version of the library."""
 
 import glob
 import json
@@ -27,9 +28,8 @@ def oldest_macos() -> str:
         return str(re.findall(r'CMAKE_OSX_DEPLOYMENT_TARGET "([0-9.]+)"', file.read())[0])
 
 
-def compiler(work: str) -> list[str]:
+def compiler(tools: str, work: str) -> list[str]:
     """Returns the command without the project's flags."""
-    tools = conda_folder("macos")
     library = os.path.join(tools, "include", "c++", "v1")
     # Apple's libc++ refuses functions that the oldest macOS lacks. The build for Linux has turned that off.
     with open(os.path.join(library, "__config_site"), encoding="utf-8") as file:
@@ -75,7 +75,7 @@ def print_largest_frames(work: str) -> None:
 
 def main(build: str, mode: str = "syntax") -> int:
     with tempfile.TemporaryDirectory() as work, ThreadPoolExecutor(build_jobs()) as pool:
-        command = compiler(work)
+        command = compiler(conda_folder("libcxx18" if mode == "libcxx18" else "macos"), work)
         units = joined(units_of(build), work)
 
         def complaints_of(number: int) -> str:

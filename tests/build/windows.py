@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""MinGW reads the code of a finished build, to the same warnings. Qt's headers for Linux are enough for that.
+"""MinGW 13 reads the code of a finished build, to the same warnings. Qt's headers for Linux are enough for that.
 
 Usage: windows.py BUILD [all]; without "all", only what of src/ differs between systems."""
 
@@ -10,34 +10,21 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from compile_flags import Source, build_jobs, sources_of
+from conda_tools import conda_folder
 
-COMPILER = ["x86_64-w64-mingw32-g++-posix"]
-SKIPPED = 77
 SOURCES = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", "..", "src")) + os.sep
 DIFFERS = re.compile(r"\bQ_OS_|\b_WIN32\b|\b__APPLE__\b|\b__linux__\b")
 # g++ 14 makes such a list static data, which has the addresses of import stubs instead of those in Qt's DLL.
 LISTED_SIGNALS = re.compile(r"\{\s*&Q[A-Z]\w+::\w+\s*[,}]")
 
 
-def knows_the_language(compiler):
-    """It is there, and so is its standard library."""
-    try:
-        return subprocess.run([*compiler, "-xc++", "-fsyntax-only", "-"], input="#include <string>", text=True,
-                              stderr=subprocess.DEVNULL).returncode == 0
-    except FileNotFoundError:
-        return False
-
-
 def read(compiler, flags, file, directory):
-    return subprocess.run([*compiler, *flags, "-fsyntax-only", file], cwd=directory, text=True,
+    return subprocess.run([compiler, *flags, "-fsyntax-only", file], cwd=directory, text=True,
                           stderr=subprocess.PIPE).stderr
 
 
 def main(build, scope="what differs"):
-    compiler = COMPILER
-    if not knows_the_language(compiler):
-        print(f"There is no {' '.join(compiler[:2])} here: packaging/deps.sh ci installs it.")
-        return SKIPPED
+    compiler = os.path.join(conda_folder("windows"), "bin", "x86_64-w64-mingw32-g++")
     sources = sources_of(build)
     listing = [source.file for source in sources
                if LISTED_SIGNALS.search(open(source.file, encoding="utf-8").read())]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds Flotilla for Windows with MinGW on Debian and runs it under wine. Steps:
+# Builds Flotilla for Windows with conda-forge's MinGW on Debian and runs it under wine. Steps:
 #   qt       builds Qt for Windows, if it is not there yet
 #   program  builds both programs
 #   traces   every scenario and lesson gives the trace and the exit code that it gives on this system
@@ -25,6 +25,7 @@ build_flotilla() { # target ..
     cmake --build "$build" --target "$@"
 }
 
+bash "$root/tests/build/conda.sh" windows >/dev/null # the compiler of toolchain.cmake
 if [ $# -eq 0 ]; then
     set -- qt program traces close install tests
 fi

@@ -9,6 +9,7 @@ source "$root/packaging/deps/tools.sh"
 mkdir -p "$root/build/windows"
 cd "$root/build/windows"
 qt=$PWD/qt
+mingw=$(bash "$root/tests/build/conda.sh" windows)
 
 # Features that Flotilla does not use, and libraries of which Qt has a copy in its own sources.
 off=(androiddeployqt concurrent dbus direct2d1_1 dnslookup glib graphicsview
@@ -38,9 +39,7 @@ install_module() { # name sources [option of cmake ..]
 bash "$root/packaging/qt_sources.sh"
 install_module base "$(echo "$PWD"/sources/qt6-base-*/)" -DQT_QMAKE_TARGET_MKSPEC=win32-g++ -DQT_BUILD_EXAMPLES=OFF \
     -DQT_BUILD_TESTS=OFF -DINPUT_opengl=no -DINPUT_openssl=no "${off[@]/%/=OFF}"
-for library in libgcc_s_seh-1 libstdc++-6 libwinpthread-1; do
-    cp "$(x86_64-w64-mingw32-g++-posix -print-file-name=$library.dll)" "$qt/bin/"
-done
+cp "$mingw"/x86_64-w64-mingw32/lib/{libgcc_s_seh-1,libstdc++-6}.dll "$qt/bin/"
 mkdir -p "$qt/lib/fonts" # The offscreen platform has no others, and takes any of them for one that is missing.
 cp /usr/share/fonts/truetype/dejavu/DejaVuSans{,-Bold,Mono,Mono-Bold}.ttf "$qt/lib/fonts/"
 install_module svg "$(echo "$PWD"/sources/qt6-svg-*/)"

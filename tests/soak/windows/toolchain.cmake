@@ -1,16 +1,17 @@
-# Compiles for Windows with Debian's MinGW. Programs that the build or ctest starts run under wine.
+# Compiles for Windows with the MinGW of tests/build/conda.sh. Programs that the build or ctest starts run under wine.
 
 set(CMAKE_SYSTEM_NAME Windows)
 set(CMAKE_SYSTEM_PROCESSOR x86_64)
 set(triplet x86_64-w64-mingw32)
-set(CMAKE_C_COMPILER ${triplet}-gcc-posix)
-set(CMAKE_CXX_COMPILER ${triplet}-g++-posix)
-set(CMAKE_RC_COMPILER ${triplet}-windres)
+cmake_path(SET mingw NORMALIZE "${CMAKE_CURRENT_LIST_DIR}/../../../build/conda/windows")
+set(CMAKE_C_COMPILER "${mingw}/bin/${triplet}-gcc")
+set(CMAKE_CXX_COMPILER "${mingw}/bin/${triplet}-g++")
+set(CMAKE_RC_COMPILER "${mingw}/bin/${triplet}-windres")
 set(CMAKE_CROSSCOMPILING_EMULATOR "${CMAKE_CURRENT_LIST_DIR}/wine.sh")
 
 # Libraries come from these folders, programs from this system.
 cmake_path(SET qt NORMALIZE "${CMAKE_CURRENT_LIST_DIR}/../../../build/windows/qt")
-set(CMAKE_FIND_ROOT_PATH /usr/${triplet} "${qt}")
+set(CMAKE_FIND_ROOT_PATH "${mingw}/${triplet}/sysroot" "${qt}")
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
