@@ -133,8 +133,9 @@ function(choose_qt variable)
     endforeach()
     file(REMOVE "${build}/CMakeCache.txt") # the next call would find the same Qt there
     if(failures MATCHES "error:[^\n]*(contains|ranges)")
-        message("Flotilla needs parts of C++23 that the library of ${compiler} lacks. Name a newer compiler \
-in CXX. On macOS, install Xcode 16 or later, or its command line tools. All messages are in ${build}/probe.log.")
+        message("Flotilla needs std::ranges::contains of C++23, which the library of ${compiler} lacks. Name a newer \
+compiler in CXX. On Linux, clang uses the library of GCC 16 if that is in the PATH. On macOS, install Xcode 16 or \
+later, or its command line tools. All messages are in ${build}/probe.log.")
         return()
     endif()
     if(CMAKE_HOST_WIN32 AND EXISTS "${probe}/probe.exe")

@@ -11,3 +11,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_L
     message(FATAL_ERROR "Flotilla needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
         "Name a newer compiler in CXX and configure with --fresh, or let packaging/run.sh get one.")
 endif()
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND LINUX AND NOT CMAKE_CROSSCOMPILING)
+    include("${CMAKE_CURRENT_LIST_DIR}/clang_library.cmake")
+endif()

@@ -15,7 +15,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from compile_flags import Source, build_jobs, llvm_tool, sources_of
+from compile_flags import Source, build_jobs, clang_library_flags, llvm_tool, sources_of
 
 BASE = "38fe43f"
 # The analyzer has read the code of this commit. It needs a second for each file, so move this on with each release.
@@ -24,6 +24,7 @@ ANALYZER_BUDGET = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000"] 
 # The analyzer does not follow Qt's reference counts, nor the slot objects that Qt's library takes over.
 QT_OWNERSHIP = re.compile(r"\S*/QtCore/q(object|objectdefs|timer|sharedpointer_impl)\.h:.*\[clang-analyzer-cplusplus\.NewDelete")
 COMPLAINT = re.compile(r"^(?=\S.*:\d+:\d+: (?:error|warning): )", re.MULTILINE)
+CLANG = ["clang++", *clang_library_flags()]
 CLANG_TIDY = llvm_tool("clang-tidy")
 FORMAT_VERSION = "version 14."  # others break some lines elsewhere
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
@@ -149,7 +150,7 @@ def tidy_complaints(sources: list[Source], files: list[str], unanalyzed: set[str
                     file.write(joined([source.file for source in heap], place, unanalyzed))
             with open(os.path.join(place, "compile_commands.json"), "w", encoding="utf-8") as database:
                 json.dump([{"file": unit, "directory": heap[0].directory,
-                            "arguments": ["clang++", *heap[0].flags, *ANALYZER_BUDGET, "-Wno-everything", "-c", unit]}],
+                            "arguments": [*CLANG, *heap[0].flags, *ANALYZER_BUDGET, "-Wno-everything", "-c", unit]}],
                           database)
             done = subprocess.run([CLANG_TIDY, "--quiet", "-p", place, f"--config-file={ROOT}/.clang-tidy",
                                    f"--line-filter={only}", unit],

@@ -21,7 +21,7 @@ from collections import defaultdict
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
-from compile_flags import Source, build_jobs, llvm_tool, sources_of
+from compile_flags import Source, build_jobs, clang_library_flags, llvm_tool, sources_of
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SKIPPED = 77
@@ -30,7 +30,8 @@ RECENT_COMMITS = 300
 DIRECTIVE = re.compile(r'^[ \t]*#[ \t]*(if|endif|include[ \t]*[<"]([^>"]+)[>"])', re.MULTILINE)
 GUARD = re.compile(r"\A[^#]*#ifndef (\w+)\s+#define \1\s")
 # These warnings mean that the linker will miss a definition.
-COMPILER = [llvm_tool("clang++"), "-Wno-everything", "-Werror=undefined-inline", "-Werror=undefined-internal"]
+COMPILER = [llvm_tool("clang++"), *clang_library_flags(), "-Wno-everything", "-Werror=undefined-inline",
+            "-Werror=undefined-internal"]
 
 # Estimates of the time for reading, in bytes of Qt's headers. They affect only the speed of the check.
 COST_OF_OWN_BYTE = 12

@@ -9,7 +9,7 @@ import subprocess
 from typing import Any, NamedTuple
 
 INCLUDED = re.compile(r'^\s*#include "(/[^"]+\.cpp)"', re.MULTILINE)
-ONLY_GCC = ("--param", "-fprofile-")
+FOR_ONE_COMPILER = ("--param", "-fprofile-", "--gcc-install-dir", "--sysroot")
 
 
 class Source(NamedTuple):
@@ -23,6 +23,15 @@ class Source(NamedTuple):
 def llvm_tool(name: str) -> str:
     """Returns the command for a tool of LLVM 22. On Debian, the name without a version may be an older one."""
     return f"{name}-22" if shutil.which(f"{name}-22") else name
+
+
+def clang_library_flags() -> list[str]:
+    """Returns the flags that give clang the standard library of GCC 16 or later, if that is in the PATH."""
+    for gcc in filter(shutil.which, ("g++-16", "g++")):
+        if int(subprocess.check_output([gcc, "-dumpversion"], text=True).split(".")[0]) >= 16:
+            library = subprocess.check_output([gcc, "-print-libgcc-file-name"], text=True)
+            return [f"--gcc-install-dir={os.path.dirname(library)}"]
+    return []
 
 
 def build_jobs() -> int:
@@ -62,6 +71,6 @@ def flags_of(entry: dict[str, Any]) -> list[str]:
         word = words.pop(0)
         if word == "-o":
             words.pop(0)
-        elif word not in ("-c", entry["file"]) and not word.startswith(ONLY_GCC):
+        elif word not in ("-c", entry["file"]) and not word.startswith(FOR_ONE_COMPILER):
             flags.append(word)
     return flags

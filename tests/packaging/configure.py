@@ -12,8 +12,12 @@ from pathlib import Path
 
 from stand_ins import ROOT
 
+sys.path.append(str(ROOT / "tests" / "build"))
+from compile_flags import clang_library_flags
+
 CMAKE, NINJA, COMPILER, QT = sys.argv[1:]
 NINJA = shutil.which(NINJA) or ""
+PATH = os.path.dirname(NINJA) + os.pathsep + os.environ["PATH"]
 
 # CMake accepts it, but the compiler finds no headers.
 UNFIT_QT = '''foreach(module Network Sql Svg Widgets)
@@ -35,10 +39,9 @@ class Configure(unittest.TestCase):
         (self.unfit / "Qt6Config.cmake").write_text(UNFIT_QT, encoding="utf-8")
         (self.unfit / "Qt6ConfigVersion.cmake").write_text("set(PACKAGE_VERSION_COMPATIBLE ON)", encoding="utf-8")
 
-    def configure(self, *qts: object, tests: str = "OFF", jobs: str = "3") -> int:
+    def configure(self, *qts: object, tests: str = "OFF", jobs: str = "3", **own_variables: str) -> int:
         """Calls it as packaging/run.sh does. Returns its exit code, and sets `said`."""
-        variables = {"CXX": COMPILER, "CMAKE_BUILD_PARALLEL_LEVEL": jobs,
-                     "PATH": os.path.dirname(NINJA) + os.pathsep + os.environ["PATH"]}
+        variables = {"CXX": COMPILER, "CMAKE_BUILD_PARALLEL_LEVEL": jobs, "PATH": PATH} | own_variables
         done = subprocess.run([CMAKE, "-DPRESET=quick", "-DQT_FOLDERS=" + ";".join(map(str, qts)), "-DIF_NEEDED=ON",
                                "-P", self.tree / "packaging/cmake/configure.cmake", "--", f"-DBUILD_TESTING={tests}"],
                               env=os.environ | variables, text=True, capture_output=True, check=False)
@@ -86,6 +89,31 @@ class Configure(unittest.TestCase):
         self.assertEqual(self.configure(QT), 1)
         self.assertIn("It needs GCC 99.", self.said)
         self.assertFalse((self.tree / "build/quick/CMakeCache.txt").exists())
+
+    def plain_clang(self) -> str:
+        """Returns a clang 22 that uses the system's library. Skips the test unless that lacks ranges::contains."""
+        clang = self.home / "clang++"
+        clang.write_text('#!/bin/sh\nexec clang++-22 --no-default-config "$@"\n', encoding="utf-8")
+        clang.chmod(0o755)
+        macros = subprocess.run([clang, "-std=c++23", "-E", "-dM", "-xc++", "-"], input="#include <version>",
+                                text=True, capture_output=True, check=False)
+        if macros.returncode != 0 or "__cpp_lib_ranges_contains" in macros.stdout:
+            self.skipTest("There is no clang 22 with an old library.")
+        return str(clang)
+
+    def test_a_library_without_ranges_contains_is_refused(self) -> None:
+        clang = self.plain_clang()
+        for name in ("g++", "g++-16"):  # they hide the real ones
+            (self.home / name).symlink_to("/bin/false")
+        self.assertEqual(self.configure(QT, CXX=clang, PATH=f"{self.home}:{PATH}"), 1)
+        self.assertRegex(self.said, "needs std::ranges::contains .* the library of GCC 16")
+
+    def test_clang_gets_the_library_of_a_newer_gcc(self) -> None:
+        clang = self.plain_clang()
+        if not clang_library_flags():
+            self.skipTest("There is no GCC 16.")
+        self.assertEqual(self.configure(QT, CXX=clang, PATH=os.environ["PATH"] + ":" + PATH), 0, self.said)
+        self.assertIn(clang_library_flags()[0], self.made("compile_commands.json"))
 
     def test_a_path_that_cmake_cannot_handle_is_named(self) -> None:
         for name, fault in ("Courses [2027", "its partner"), ("R&D", "character &"), ("C#", "character #"):

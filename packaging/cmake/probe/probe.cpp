@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
-#include <string_view>
 
 namespace {
 
@@ -29,9 +28,8 @@ int main(int argc, char **argv)
         return 0;
     }
     const QCoreApplication app(argc, argv);
-    // A new compiler may come with an old library, which lacks these.
-    static_assert(std::string_view("C++23").contains('+'));
-    if (std::ranges::count(QSqlDatabase::drivers(), QStringLiteral("QSQLITE")) > 0)
+    // A new compiler may come with an old library, which lacks ranges::contains.
+    if (std::ranges::contains(QSqlDatabase::drivers(), QStringLiteral("QSQLITE")))
         return 0;
     std::fputs("error: it has no driver for SQLite\n", stderr);
     return 1;
