@@ -132,7 +132,7 @@ private:
         run.session().goToBranch(branches.current);
         run.session().close();
         const bool isOpen =
-            !folder.create(run.setup) && !folder.setBookmarks(run.bookmarks) && m_user->isReady()
+            folder.create(run.setup) && folder.setBookmarks(run.bookmarks) && m_user->isReady()
             && m_user->window().opener().openStored(folder.path()) && m_user->isReady();
         return isOpen ? all : QStringList();
     }

@@ -412,8 +412,8 @@ private Q_SLOTS:
     void offersTheLastRunAgain()
     {
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        QVERIFY(!RunDirectory(folder).create(plainSetup(3, 7)));
-        QVERIFY(!RunDirectory(folder).setProgress(Instant{1'500'000}));
+        QVERIFY(RunDirectory(folder).create(plainSetup(3, 7)));
+        QVERIFY(RunDirectory(folder).setProgress(Instant{1'500'000}));
         const auto last = RunBook(m_folder->path()).lastRun();
         QVERIFY(last);
         QCOMPARE(last->setup.servers.size(), std::size_t{3});
@@ -428,9 +428,9 @@ private Q_SLOTS:
         const QString idle = m_folder->filePath(QStringLiteral("2020-01-01"));
         const QString lived = m_folder->filePath(QStringLiteral("2020-01-02"));
         const QString foreign = m_folder->filePath(QStringLiteral("photos"));
-        QVERIFY(!RunDirectory(idle).create(plainSetup(3, 7)));
-        QVERIFY(!RunDirectory(lived).create(plainSetup(3, 7)));
-        QVERIFY(!RunDirectory(lived).setProgress(Instant{1}));
+        QVERIFY(RunDirectory(idle).create(plainSetup(3, 7)));
+        QVERIFY(RunDirectory(lived).create(plainSetup(3, 7)));
+        QVERIFY(RunDirectory(lived).setProgress(Instant{1}));
         QVERIFY(QDir().mkpath(foreign));
         book.forgetUnlived();
         QVERIFY(!QDir(idle).exists());
@@ -442,8 +442,8 @@ private Q_SLOTS:
     void offersNoRunThatIsOpenElsewhere()
     {
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        QVERIFY(!RunDirectory(folder).create(plainSetup(3, 7)));
-        QVERIFY(!RunDirectory(folder).setProgress(Instant{1'500'000}));
+        QVERIFY(RunDirectory(folder).create(plainSetup(3, 7)));
+        QVERIFY(RunDirectory(folder).setProgress(Instant{1'500'000}));
         QLockFile other(QDir(folder).filePath(QStringLiteral("flotilla.lock")));
         QVERIFY(other.tryLock(0));
         QVERIFY(!RunBook(m_folder->path()).lastRun());
@@ -459,7 +459,7 @@ private Q_SLOTS:
         for (ServerSetup &server : setup.servers)
             server.options = setup.options;
         const QString folder = m_folder->filePath(QStringLiteral("2020-01-01"));
-        QVERIFY(!RunDirectory(folder).create(setup));
+        QVERIFY(RunDirectory(folder).create(setup));
         QFile created(QDir(folder).filePath(QStringLiteral("node-S4.db")));
         QVERIFY(created.open(QIODevice::WriteOnly));
         const auto run = RunDirectory(folder).describe();

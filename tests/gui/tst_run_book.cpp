@@ -33,7 +33,7 @@ private Q_SLOTS:
         const QTemporaryDir root;
         const QString folder = root.filePath(QStringLiteral("2020-01-01"));
         const RunSetup setup = plainSetup(3, 7);
-        QVERIFY(!RunDirectory(folder).create(setup));
+        QVERIFY(RunDirectory(folder).create(setup));
         {
             QTemporaryDir live;
             RealRun run(setup, inFolder(live.path())); // the run's folder has to be empty
@@ -80,7 +80,7 @@ private Q_SLOTS:
         const QTemporaryDir root;
         const QString folder = root.filePath(name);
         RealRun(plainSetup(3, 7), inFolder(folder)).cluster.reset();
-        QVERIFY(!RunDirectory(folder).create(plainSetup(3, 7)));
+        QVERIFY(RunDirectory(folder).create(plainSetup(3, 7)));
         if (const QFileInfo file(folder + u'/' + added); file.isFile())
             rawSql(file.filePath(), QStringLiteral("CREATE TABLE notes(text)"));
         else if (!added.isEmpty())
@@ -109,10 +109,10 @@ private Q_SLOTS:
                 perform(*run.cluster, act::Net{false, TraitsChange::to({.loss = 0.2})});
             Journal journal;
             journal.open(directory, plainSetup(3, 7));
-            QVERIFY(journal.rewrite(*run.cluster) && !directory.create(plainSetup(3, 7)));
+            QVERIFY(journal.rewrite(*run.cluster) && directory.create(plainSetup(3, 7)));
         }
         if (reason == u"a bookmark")
-            QVERIFY(!directory.setBookmarks({{Instant{}, QStringLiteral("Nobody leads yet")}}));
+            QVERIFY(directory.setBookmarks({{Instant{}, QStringLiteral("Nobody leads yet")}}));
         if (reason == u"the notice after a failure")
             RunBook(root.path()).spare(directory.path());
         const RunBook ofNextStart(root.path());

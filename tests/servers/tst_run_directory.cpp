@@ -205,7 +205,7 @@ private Q_SLOTS:
         journal.open(directory(), recorded);
         QVERIFY(engine.start() && journal.append(engine));
         journal.open(RunDirectory(), {});
-        QVERIFY(!directory().create(setupOfLines("cluster S2 S3 S1")));
+        QVERIFY(directory().create(setupOfLines("cluster S2 S3 S1")));
         MemberList list = *directory().memberList();
         std::swap(list.servers.front(), list.servers.back());
         QVERIFY(directory().setMemberList(list));
@@ -218,7 +218,7 @@ private Q_SLOTS:
         for (const QString &name : QDir(m_folder->path()).entryList({QStringLiteral("*-wal")}))
             QVERIFY(QFile::remove(m_folder->filePath(name)));
         QCOMPARE(servers(), QStringLiteral("S2S3S1")); // run.ini, which names exactly these
-        QVERIFY(!directory().create(setupOfLines("cluster S2 S1")));
+        QVERIFY(directory().create(setupOfLines("cluster S2 S1")));
         QCOMPARE(servers(), QStringLiteral("S3S1S2")); // the journal
         QVERIFY(!directory().storedSetup()->isGuess);
         QVERIFY(QFile::remove(directory().journalFile()));
@@ -231,13 +231,13 @@ private Q_SLOTS:
 
     void keepsTitleBookmarksAndProgress()
     {
-        QVERIFY(!directory().setTitle(QStringLiteral("too early"), false));
+        QVERIFY(directory().setTitle(QStringLiteral("too early"), false));
         QVERIFY(!directory().lastPlayed().isValid());
-        QVERIFY(!directory().create(clusterOf(3, 1)));
-        QVERIFY(!directory().setTitle(QStringLiteral("a title"), true));
-        QVERIFY(!directory().setBookmarks({{Instant{1}, QStringLiteral("a")}, {Instant{2}, {}}}));
-        QVERIFY(!directory().setBookmarks({{Instant{3}, QStringLiteral("b")}}));
-        QVERIFY(!directory().setProgress(Instant{60'000'000}));
+        QVERIFY(directory().create(clusterOf(3, 1)));
+        QVERIFY(directory().setTitle(QStringLiteral("a title"), true));
+        QVERIFY(directory().setBookmarks({{Instant{1}, QStringLiteral("a")}, {Instant{2}, {}}}));
+        QVERIFY(directory().setBookmarks({{Instant{3}, QStringLiteral("b")}}));
+        QVERIFY(directory().setProgress(Instant{60'000'000}));
         const PastRun run = *directory().describe();
         QCOMPARE(run.title, QStringLiteral("a title"));
         QVERIFY(run.hasOwnTitle == true);
@@ -285,7 +285,7 @@ private Q_SLOTS:
     void aUsersFolderIsNoBranchFolder()
     {
         const QDir root(m_folder->path());
-        QVERIFY(!directory().create(clusterOf(3, 1)));
+        QVERIFY(directory().create(clusterOf(3, 1)));
         const QStringList files = root.entryList(QDir::Files);
         QVERIFY(root.mkdir(QStringLiteral("branch-1")) && root.mkdir(QStringLiteral("branch-2")));
         write(root.filePath(QStringLiteral("branch-1/notes.txt")), "mine");
@@ -307,7 +307,7 @@ private Q_SLOTS:
             write(root.filePath(QString::fromStdString(name)), bytes);
         const PastBranches past = directory().readBranches();
         QCOMPARE(past.left.size(), std::size_t(1));
-        QVERIFY(!directory().setBranches(past.facts));
+        QVERIFY(directory().setBranches(past.facts));
         (void)directory().moveRecordToEarlierFolder();
         for (const auto &[name, bytes] : own)
             QCOMPARE(contents(root.filePath(QString::fromStdString(name))), bytes);
@@ -318,7 +318,7 @@ private Q_SLOTS:
         const QString file = directory().journalFile(1);
         const QByteArray edited = contents(file).replace("kept", "mine");
         write(file, edited);
-        QVERIFY(!directory().setBranches(directory().readBranches().facts));
+        QVERIFY(directory().setBranches(directory().readBranches().facts));
         QCOMPARE(contents(file + QStringLiteral(".lost-1")), edited);
     }
 

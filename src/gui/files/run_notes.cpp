@@ -106,8 +106,9 @@ QString RunNotes::writeDuePartsOf(Run &run, const QString &folder)
         for (const auto &[part, write] : run.latestWrites)
             run.due.insert(part);
     for (const auto &[part, write] : run.latestWrites) {
-        if (const auto failure = run.due.contains(part) ? write(directory) : std::nullopt)
-            return QString::fromStdString(failure->message);
+        if (run.due.contains(part))
+            if (const auto saved = write(directory); !saved)
+                return QString::fromStdString(saved.error().message);
         run.due.erase(part);
     }
     run.due.clear();

@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <set>
 #include <vector>
 
@@ -48,7 +47,7 @@ Q_SIGNALS:
 private:
     /// The parts in the order of writing. Setup creates the file, and Progress includes a view.
     enum class Part : std::uint8_t { Setup, Title, Progress, View, Bookmarks };
-    using Write = std::function<std::optional<Error>(const RunDirectory &)>;
+    using Write = std::function<Result<Done>(const RunDirectory &)>;
     struct Run {
         std::map<Part, Write> latestWrites;
         std::set<Part> due;

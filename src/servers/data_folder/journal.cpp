@@ -240,9 +240,9 @@ bool Journal::save(const QString &name, const std::string &text)
 
 bool Journal::storeLeftJournals()
 {
-    if (const auto failure =
-            m_unstoredBranches ? m_directory.addBranches(*m_unstoredBranches) : std::nullopt)
-        return fail(QString::fromStdString(failure->message));
+    if (m_unstoredBranches)
+        if (const auto saved = m_directory.addBranches(*m_unstoredBranches); !saved)
+            return fail(QString::fromStdString(saved.error().message));
     while (!m_unstoredJournals.empty()) {
         const auto &[id, text] = *m_unstoredJournals.begin();
         if (const auto moved = m_directory.moveForeignJournalAside(id); !moved)
@@ -260,9 +260,9 @@ bool Journal::storeBranchList()
 {
     if (!m_unstoredJournals.empty() && !storeLeftJournals())
         return false;
-    if (const auto failure =
-            m_unstoredBranches ? m_directory.setBranches(*m_unstoredBranches) : std::nullopt)
-        return fail(QString::fromStdString(failure->message));
+    if (m_unstoredBranches)
+        if (const auto saved = m_directory.setBranches(*m_unstoredBranches); !saved)
+            return fail(QString::fromStdString(saved.error().message));
     m_unstoredBranches.reset();
     return true;
 }

@@ -73,7 +73,7 @@ int placeholderNumberIn(const QString &name, QLatin1StringView pattern)
 bool isDatabaseOf(const std::string &server, const QString &file,
                   const std::optional<MemberList> &list)
 {
-    if (list && std::ranges::count(list->servers, server, &MemberList::Member::name) > 0)
+    if (list && std::ranges::contains(list->servers, server, &MemberList::Member::name))
         return true;
     const bool hasMark = QFileInfo::exists(WrittenMark(file).fileName());
     if ((list && !hasMark) || server.contains(' '))
@@ -218,7 +218,7 @@ std::vector<std::string> RunDirectory::serversWithFiles() const
             file.truncate(file.lastIndexOf(u'-'));
         std::string name =
             placeholderValueIn(file, stored_name::kServer).section(u'~', 0, 0).toStdString();
-        if (!name.empty() && std::find(servers.begin(), servers.end(), name) == servers.end()
+        if (!name.empty() && !std::ranges::contains(servers, name)
             && isDatabaseOf(name, filePath(file), list))
             servers.push_back(std::move(name));
     }
@@ -337,29 +337,29 @@ QDateTime RunDirectory::lastPlayed() const
                             : QFileInfo(filePath(stored_name::kRunIni)).lastModified();
 }
 
-std::optional<Error> RunDirectory::editIni(const QString &file,
-                                           const std::function<void(QSettings &)> &edit)
+Result<Done> RunDirectory::editIni(const QString &file,
+                                   const std::function<void(QSettings &)> &edit)
 {
     const auto saved = editIniFile(file, edit);
     if (saved)
-        return std::nullopt;
+        return Done{};
     return fileError(QStringLiteral("%1 cannot be written (%2)")
                          .arg(QDir::toNativeSeparators(file), whyUnsaved(saved)));
 }
 
-std::optional<Error> RunDirectory::create(const RunSetup &setup) const
+Result<Done> RunDirectory::create(const RunSetup &setup) const
 {
     if (m_path.isEmpty())
-        return std::nullopt;
+        return Done{};
     QDir().mkpath(m_path);
     return editIni(filePath(stored_name::kRunIni),
                    [&](QSettings &ini) { ini.setValue(run_ini::kSetup, setUpLinesOf(setup)); });
 }
 
-std::optional<Error> RunDirectory::setTitle(const QString &title, bool isOwn) const
+Result<Done> RunDirectory::setTitle(const QString &title, bool isOwn) const
 {
     if (!lastPlayed().isValid())
-        return std::nullopt;
+        return Done{};
     return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
         ini.setValue(run_ini::kTitle, title);
         ini.setValue(run_ini::kHasOwnTitle, isOwn);

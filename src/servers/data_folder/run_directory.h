@@ -123,14 +123,13 @@ public:
     /// Creates the directory if necessary, and writes `setup` to run.ini. setTitle(),
     /// setBookmarks(), setProgress() and setView() do nothing until run.ini exists. All five
     /// functions return an error if run.ini cannot be written.
-    [[nodiscard]] std::optional<Error> create(const RunSetup &setup) const;
-    [[nodiscard]] std::optional<Error> setTitle(const QString &title, bool isOwn) const;
-    [[nodiscard]] std::optional<Error>
-    setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
+    [[nodiscard]] Result<Done> create(const RunSetup &setup) const;
+    [[nodiscard]] Result<Done> setTitle(const QString &title, bool isOwn) const;
+    [[nodiscard]] Result<Done> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
     /// Stores the virtual time `end` that the run has reached, and the view settings, in run.ini.
-    [[nodiscard]] std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
+    [[nodiscard]] Result<Done> setProgress(Instant end, const StoredView &view = {}) const;
     /// Stores only the view settings, so that a run that was never played stays so.
-    [[nodiscard]] std::optional<Error> setView(const StoredView &view) const;
+    [[nodiscard]] Result<Done> setView(const StoredView &view) const;
     /// Returns when run.ini was last written, or an invalid time if that file does not exist.
     [[nodiscard]] QDateTime lastPlayed() const;
 
@@ -142,10 +141,10 @@ public:
     /// Replaces branches.ini, but does not create it for a single branch. Then deletes or renames
     /// the left-N.flotilla journals of deleted branches and of the branch that is now current. If
     /// branches.ini cannot be written, returns the error and keeps the journals.
-    [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
+    [[nodiscard]] Result<Done> setBranches(const Branches &branches) const;
     /// Appends to branches.ini each of `branches` that the file does not list yet. Existing entries
     /// stay unchanged. Does nothing if there is only one branch.
-    [[nodiscard]] std::optional<Error> addBranches(const Branches &branches) const;
+    [[nodiscard]] Result<Done> addBranches(const Branches &branches) const;
     /// Renames the file left-N.flotilla of `branch`, unless it is an intact journal of that branch.
     /// This keeps a user's file of that name from being overwritten or deleted.
     [[nodiscard]] Result<Done> moveForeignJournalAside(int branch) const;
@@ -222,8 +221,8 @@ private:
     [[nodiscard]] Instant storedEndTime() const;
     [[nodiscard]] QString runIniFile() const;
     [[nodiscard]] QString branchesFile() const;
-    [[nodiscard]] static std::optional<Error> editIni(const QString &file,
-                                                      const std::function<void(QSettings &)> &edit);
+    [[nodiscard]] static Result<Done> editIni(const QString &file,
+                                              const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QStringList recordFileNames() const;
     /// Returns the journal's setup if nothing has happened in the run. That means that no time has

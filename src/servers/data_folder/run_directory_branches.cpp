@@ -100,15 +100,15 @@ void discardBranchJournal(const RunDirectory &directory, int branch)
 
 } // namespace
 
-std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
+Result<Done> RunDirectory::setBranches(const Branches &branches) const
 {
     // A run with a single branch needs no branches.ini.
     if (branches.all.size() == 1 && !QFile::exists(branchesFile())) {
         discardBranchJournal(*this, branches.current);
-        return std::nullopt;
+        return Done{};
     }
     std::set<int> listed; // The branches that branches.ini listed before this call.
-    auto failure = editIni(branchesFile(), [&](QSettings &ini) {
+    auto saved = editIni(branchesFile(), [&](QSettings &ini) {
         listed = branchesListedIn(ini);
         ini.clear();
         ini.setValue(branches_ini::kCurrent, branches.current);
@@ -119,17 +119,17 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
         }
         ini.endArray();
     });
-    if (failure)
-        return failure;
+    if (!saved)
+        return saved;
     // Flush the current journal and branches.ini to disk before deleting obsolete branch journals.
     syncPath(m_path);
     for (const auto &[id, file] : branchJournals())
         if (id == branches.current || (listed.contains(id) && !branches.find(id)))
             discardBranchJournal(*this, id);
-    return std::nullopt;
+    return Done{};
 }
 
-std::optional<Error> RunDirectory::addBranches(const Branches &branches) const
+Result<Done> RunDirectory::addBranches(const Branches &branches) const
 {
     std::vector<BranchFacts> added = branches.all;
     {
@@ -138,7 +138,7 @@ std::optional<Error> RunDirectory::addBranches(const Branches &branches) const
         std::erase_if(added, [&](const BranchFacts &one) { return listed.contains(one.id); });
     }
     if (added.empty() || branches.all.size() == 1)
-        return std::nullopt;
+        return Done{};
     return editIni(branchesFile(), [&](QSettings &ini) {
         int place = ini.beginReadArray(branches_ini::kBranches);
         ini.endArray();

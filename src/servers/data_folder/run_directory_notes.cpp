@@ -82,20 +82,20 @@ StoredView RunDirectory::view() const
     return view;
 }
 
-std::optional<Error> RunDirectory::setProgress(Instant end, const StoredView &view) const
+Result<Done> RunDirectory::setProgress(Instant end, const StoredView &view) const
 {
     if (!lastPlayed().isValid())
-        return std::nullopt;
+        return Done{};
     return editIni(runIniFile(), [&](QSettings &ini) {
         ini.setValue(run_notes::kEnd, qlonglong{end.micros});
         writeStoredView(ini, view);
     });
 }
 
-std::optional<Error> RunDirectory::setView(const StoredView &view) const
+Result<Done> RunDirectory::setView(const StoredView &view) const
 {
     if (!lastPlayed().isValid())
-        return std::nullopt;
+        return Done{};
     return editIni(runIniFile(), [&](QSettings &ini) { writeStoredView(ini, view); });
 }
 
@@ -124,10 +124,10 @@ std::vector<RunBookmark> RunDirectory::bookmarks() const
     return all;
 }
 
-std::optional<Error> RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
+Result<Done> RunDirectory::setBookmarks(const std::vector<RunBookmark> &bookmarks) const
 {
     if (!lastPlayed().isValid())
-        return std::nullopt;
+        return Done{};
     return editIni(runIniFile(), [&](QSettings &ini) {
         if (bookmarks.empty() && !ini.childGroups().contains(run_notes::kBookmarks))
             return;
