@@ -74,7 +74,7 @@ Result<Done> EtcdCluster::createServer(const act::CreateServer &create)
     m_recorder.recordAction(create);
     m_recorder.recordCreated(create.name);
     for (const NodeId other : state().names().serverIds())
-        if (create.connect && other != id && std::ranges::count(*create.connect, other) == 0)
+        if (create.connect && other != id && !std::ranges::contains(*create.connect, other))
             (void)dispatchAction(act::SetLink{id, other, false, false});
     return Done{};
 }

@@ -348,7 +348,7 @@ void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps)
 
 Violation violationInTrace(const std::string &property, const std::string &sentence)
 {
-    for (int number = 0; number < static_cast<int>(ViolationKind::Other); ++number) {
+    for (int number = 0; number < std::to_underlying(ViolationKind::Other); ++number) {
         const auto kind = static_cast<ViolationKind>(number);
         const ViolationSentences sentences = sentencesOf(kind);
         if (auto arguments =

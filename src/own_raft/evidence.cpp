@@ -215,7 +215,7 @@ bool Evidence::mayHandlerBeInterleaved(std::size_t handler) const
 
 void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingOptions extras)
 {
-    const RuleDefinition &row = m_rules[static_cast<std::size_t>(rule)];
+    const RuleDefinition &row = m_rules[std::to_underlying(rule)];
     const bool isSetup = row.kind == RecordedFinding::Kind::Setup;
     const bool isPrinted = rule == RuleId::Crash || rule == RuleId::UnexportedField;
     if (!isSetup && !isPrinted
@@ -333,8 +333,8 @@ std::vector<Diagnosis::SkippedRule> Evidence::rulesNotFullyChecked() const
             && !trustsPremises(row.premises | premise::kState))
             rules.push_back({row.id, row.name});
     for (const auto &[rule, missingData] : m_partlyCheckedRules)
-        if (const RuleDefinition &row = m_rules[static_cast<std::size_t>(rule)];
-            std::ranges::find(rules, row.id, &Diagnosis::SkippedRule::id) == rules.end())
+        if (const RuleDefinition &row = m_rules[std::to_underlying(rule)];
+            !std::ranges::contains(rules, row.id, &Diagnosis::SkippedRule::id))
             rules.push_back({row.id, row.name, missingData});
     return rules;
 }

@@ -384,9 +384,8 @@ void RecordingImport::describeStateChange(const RecordedStep &step, const Server
 std::string RecordingImport::electedWords(std::uint8_t leader)
 {
     const std::int64_t term = m_cluster.at(leader).term;
-    const bool areCallsRecorded =
-        std::ranges::count(m_diagnosis.skippedRules, "majority-votes", &Diagnosis::SkippedRule::id)
-        == 0;
+    const bool areCallsRecorded = !std::ranges::contains(m_diagnosis.skippedRules, "majority-votes",
+                                                         &Diagnosis::SkippedRule::id);
     return (areCallsRecorded ? phrase("Recording", "becomes leader of term %1 with %2 of %3 votes")
                              : phrase("Recording", "becomes leader of term %1"))
         .arg(std::to_string(term), std::to_string(m_voters[{leader, term}].size() + 1),
@@ -418,7 +417,7 @@ void RecordingImport::reportFindings(std::size_t at)
         finding.seq = m_seq + 1; // The number of the line that is added below.
         finding.events = m_words->recentNewsLinesAbout(who, kEventsBeforeFinding);
         std::erase_if(finding.events, [this](const FeedLine &line) {
-            return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
+            return std::ranges::contains(m_diagnosis.findings, line.seq, &RecordedFinding::seq);
         });
         if (finding.isCertainProgramBug()) {
             m_recorder.violated();

@@ -56,8 +56,7 @@ std::vector<EntryFate> fatesIn(const Annotation &answers)
     std::vector<EntryFate> fates{EntryFate::Safe, EntryFate::Open, EntryFate::Doomed,
                                  EntryFate::Undecided};
     std::erase_if(fates, [&](EntryFate fate) {
-        return std::ranges::count(answers.fates, fate, &std::pair<EntryKey, EntryFate>::second)
-               == 0;
+        return !std::ranges::contains(answers.fates, fate, &std::pair<EntryKey, EntryFate>::second);
     });
     return fates;
 }

@@ -48,7 +48,7 @@ bool isInUnspacedScript(QChar character)
     constexpr std::array kScripts{
         QChar::Script_Han, QChar::Script_Hiragana, QChar::Script_Katakana, QChar::Script_Thai,
         QChar::Script_Lao, QChar::Script_Khmer,    QChar::Script_Myanmar};
-    return std::ranges::count(kScripts, character.script()) > 0;
+    return std::ranges::contains(kScripts, character.script());
 }
 
 qsizetype keyLengthOf(QStringView text)

@@ -105,7 +105,7 @@ std::vector<Assignment> Assignment::parserEditionVariants() const
 {
     std::vector<Assignment> all{*this};
     const auto add = [&all](const Assignment &variant) {
-        if (std::ranges::count(all, variant.id(), &Assignment::id) == 0)
+        if (!std::ranges::contains(all, variant.id(), &Assignment::id))
             all.push_back(variant);
     };
     Assignment earlier = *this;

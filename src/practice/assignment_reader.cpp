@@ -295,7 +295,7 @@ private:
             }
             if (made.empty())
                 addReadingWarnings(*reading, line, !refusals.isEmpty());
-            else if (std::ranges::count(made, task->hash, &SituationTask::hash) == 0)
+            else if (!std::ranges::contains(made, task->hash, &SituationTask::hash))
                 addWarning(
                     line,
                     tr("An earlier version of Flotilla may have another reading: %1. Its hand-ins "

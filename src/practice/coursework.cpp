@@ -157,7 +157,7 @@ void Coursework::recordPrediction(const QString &lesson, int number,
             && static_cast<int>(asked->index) + 1 == number)
             answer(task, option ? QString::number(*option + 1) : QString(kSkippedAnswer),
                    option
-                       && std::ranges::count(asked->prediction().rightOptionIndexes, *option) > 0);
+                       && std::ranges::contains(asked->prediction().rightOptionIndexes, *option));
     }
 }
 

@@ -107,9 +107,8 @@ private:
         const int option = text.toInt() - 1;
         if (option < 0 || option >= asked.options.size())
             return std::nullopt;
-        TaskMark mark{true,
-                      std::ranges::count(asked.rightOptionIndexes, static_cast<std::size_t>(option))
-                          > 0};
+        TaskMark mark{true, std::ranges::contains(asked.rightOptionIndexes,
+                                                  static_cast<std::size_t>(option))};
         if (!mark.isRight)
             mark.mistake = insteadOfText(asked.options[option], asked.rightOptionsWords());
         return mark;

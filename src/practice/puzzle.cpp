@@ -154,7 +154,7 @@ private:
         QStringList possible;
         for (const search::SafetyProperty property : wanted)
             possible << QString::fromLatin1(
-                search::kPropertyNames[static_cast<std::size_t>(property)].data());
+                search::kPropertyNames[std::to_underlying(property)].data());
         if (!name.empty())
             std::erase_if(wanted, [&](auto one) { return one != search::propertyNamed(name); });
         if (!wanted.empty())

@@ -7,6 +7,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace flotilla::practice {
 
@@ -96,8 +97,7 @@ QString goalWords(const Puzzle &puzzle)
 bool allowsMoveKind(const Puzzle &puzzle, search::MoveKind kind)
 {
     const search::Problem &problem = puzzle.problem;
-    return !(problem.setup.voters
-             - problem.forbiddenServersByMoveKind[static_cast<std::size_t>(kind)])
+    return !(problem.setup.voters - problem.forbiddenServersByMoveKind[std::to_underlying(kind)])
                 .empty();
 }
 

@@ -23,11 +23,11 @@ bool isAimedAt(const Action &action, NodeId server)
     const std::vector<NodeId> named = namedIn(action);
     if (const auto *partition = std::get_if<act::Partition>(&action))
         return std::ranges::any_of(partition->groups, [&](const std::vector<NodeId> &group) {
-            return std::ranges::count(group, server) > 0
+            return std::ranges::contains(group, server)
                    && 2 * std::ranges::count_if(group, &NodeId::isServer)
                           <= std::ranges::count_if(named, &NodeId::isServer);
         });
-    return std::ranges::count(named, server) > 0;
+    return std::ranges::contains(named, server);
 }
 
 /// True if `done` is a fault that is aimed at one of `leaders`.

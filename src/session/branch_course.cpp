@@ -115,7 +115,7 @@ QString savedBranchLinesOf(const Snapshot &live, const std::vector<RunBookmark> 
     const std::vector<RunBookmark> ordinary = bookmarksOfOrdinaryLines(live, bookmarks);
     std::vector<RunBookmark> rest = bookmarks;
     std::erase_if(rest,
-                  [&](const RunBookmark &mark) { return std::ranges::count(ordinary, mark) > 0; });
+                  [&](const RunBookmark &mark) { return std::ranges::contains(ordinary, mark); });
     return branchLinesOf(saved, positionOf(branches.current), std::move(rest));
 }
 

@@ -128,7 +128,7 @@ void Session::refuseAction(SessionRun &run, const Action &action, const Error &e
     const auto *restart = std::get_if<act::Restart>(&action);
     const auto isStillDown = [&](const ServerView &server) {
         return restart != nullptr && !server.up
-               && (restart->servers.empty() || std::ranges::count(restart->servers, server.id) > 0);
+               && (restart->servers.empty() || std::ranges::contains(restart->servers, server.id));
     };
     const auto &servers = run.backend->state().servers;
     const auto down = std::ranges::find_if(servers, isStillDown);

@@ -36,7 +36,7 @@ ShownBookmarks newBookmarksIn(const BranchCourse &course, const Branches &branch
 {
     ShownBookmarks found = bookmarksIn(course, branches, bookmarks);
     found.removeIf([&](const ShownBookmark &one) {
-        return !one.place || std::ranges::count(known, one.mark, &ShownBookmark::mark) > 0;
+        return !one.place || std::ranges::contains(known, one.mark, &ShownBookmark::mark);
     });
     return found;
 }
@@ -54,7 +54,7 @@ std::vector<int> toldBranchesOf(const Snapshot &live, const std::vector<RunBookm
             newBookmarksIn(courseOf(live, branch->id), branches, bookmarks, inherited);
         withInherited[branch->id] = inherited + own;
         if (!branch->name.isEmpty() || !own.isEmpty()
-            || std::ranges::count(branches.withChildren(branch->id), branches.current) > 0)
+            || std::ranges::contains(branches.withChildren(branch->id), branches.current))
             told.push_back(branch->id);
     }
     return told;

@@ -50,7 +50,7 @@ bool Talk::isUnchangedIn(const Snapshot &live) const
 
 bool Talk::tells(int branch) const
 {
-    return std::ranges::count(m_told, branch) > 0;
+    return std::ranges::contains(m_told, branch);
 }
 
 StoryPlace Talk::storyPlaceOf(const Slide &slide) const

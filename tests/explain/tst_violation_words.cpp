@@ -2,6 +2,8 @@
 
 #include <QtTest>
 
+#include <utility>
+
 using namespace flotilla;
 
 class TestViolationWords : public QObject {
@@ -53,7 +55,7 @@ private Q_SLOTS:
     /// A trace that is opened shows the same words as the run that wrote it.
     void everyKindHasTheSameWordsAfterATrace()
     {
-        for (int kind = 0; kind <= static_cast<int>(ViolationKind::Other); ++kind) {
+        for (int kind = 0; kind <= std::to_underlying(ViolationKind::Other); ++kind) {
             const Violation found{"", static_cast<ViolationKind>(kind), {"a", "b", "c", "d", "e"}};
             const Violation read = violationInTrace("", violationSentence(found));
             QCOMPARE(violationWords(read), violationWords(found));

@@ -5,6 +5,8 @@
 
 #include <QPainter>
 
+#include <algorithm>
+
 using namespace flotilla;
 
 /// The slides of runs that mix all features, and of all lessons.
@@ -75,7 +77,7 @@ private:
         const StageLayout layout = slides.layoutOf(page);
         return {layout.circle.rect, layout.table.row(Names::serverId(0)), layout.em,
                 layout.table.type,
-                std::ranges::count(sheet.recorder.inks, QStringLiteral("Values"), &Ink::text) > 0};
+                std::ranges::contains(sheet.recorder.inks, QStringLiteral("Values"), &Ink::text)};
     }
 };
 

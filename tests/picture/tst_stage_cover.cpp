@@ -8,6 +8,7 @@
 #include <QPainterPath>
 #include <QTest>
 
+#include <algorithm>
 #include <random>
 #include <set>
 
@@ -272,7 +273,7 @@ private Q_SLOTS:
         StageRun run;
         const auto hasColumn = [&run] {
             const DrawnStage stage = drawnStageOf(run.view());
-            return std::ranges::count(stage.inks, QStringLiteral("Values"), &Ink::text) > 0;
+            return std::ranges::contains(stage.inks, QStringLiteral("Values"), &Ink::text);
         };
         run.commit("hello");
         QVERIFY(!hasColumn());

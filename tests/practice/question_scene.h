@@ -169,7 +169,7 @@ public:
         for (const Arrival &one : arrivals)
             if (std::holds_alternative<RequestVote>(one.message.body)
                 && one.message.from.value == candidate
-                && std::ranges::count(verdicts, one.verdict) > 0)
+                && std::ranges::contains(verdicts, one.verdict))
                 found |= 1 << one.message.to.value;
         return found;
     }

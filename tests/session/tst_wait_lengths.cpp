@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+#include <algorithm>
+
 using namespace flotilla;
 using namespace flotilla::test;
 
@@ -80,7 +82,7 @@ struct RecordedSession : Watched {
         std::vector<Wait> found;
         const auto add = [&](const std::optional<Wait> &wait) {
             if (wait && wait->from == all.moment(wait->cause).at
-                && std::ranges::count(found, *wait) == 0)
+                && !std::ranges::contains(found, *wait))
                 found.push_back(*wait);
         };
         const auto &reigns = all.story().reigns();

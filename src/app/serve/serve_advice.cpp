@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -20,7 +21,7 @@ QString addresseeOf(const QString &text, const Names &names)
         QRegularExpression::UseUnicodePropertiesOption);
     for (const auto &match : form.globalMatch(text))
         if (QString name = serverMeantBy(match.captured(1), names);
-            std::ranges::count(names.servers, name.toStdString()) > 0)
+            std::ranges::contains(names.servers, name.toStdString()))
             return name;
     return {};
 }

@@ -119,11 +119,11 @@ std::optional<PeerFrame> PeerStreamReader::next()
         frame = nextMessage(cursor);
     } else {
         const auto kind = static_cast<std::uint8_t>(cursor.take(1).front());
-        if (kind == static_cast<std::uint8_t>(AppendFrameKind::Heartbeat))
+        if (kind == std::to_underlying(AppendFrameKind::Heartbeat))
             frame = PeerFrame{std::string(cursor.bytes.substr(0, 1)), {}, false};
-        else if (kind == static_cast<std::uint8_t>(AppendFrameKind::Short))
+        else if (kind == std::to_underlying(AppendFrameKind::Short))
             frame = nextShortAppend(cursor);
-        else if (kind == static_cast<std::uint8_t>(AppendFrameKind::Long))
+        else if (kind == std::to_underlying(AppendFrameKind::Long))
             frame = nextMessage(cursor);
         else
             m_decodeError = {cursor.streamOffset,

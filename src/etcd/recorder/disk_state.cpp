@@ -52,17 +52,17 @@ bool addEntry(WalState &state, WireEntry entry)
 
 bool applyWalRecord(WalState &state, std::uint64_t type, std::string_view data)
 {
-    if (type == static_cast<std::uint64_t>(WalRecordType::Entry)) {
+    if (type == std::to_underlying(WalRecordType::Entry)) {
         auto entry = readWireEntry(data);
         return std::holds_alternative<WireEntry>(entry)
                && addEntry(state, std::get<WireEntry>(std::move(entry)));
     }
     WireFieldReader fields(data);
-    if (type == static_cast<std::uint64_t>(WalRecordType::Snapshot)) {
+    if (type == std::to_underlying(WalRecordType::Snapshot)) {
         while (const auto field = fields.next())
             if (field->number <= 2)
                 (field->number == 1 ? state.snapshot.index : state.snapshot.term) = field->value;
-    } else if (type == static_cast<std::uint64_t>(WalRecordType::HardState)) {
+    } else if (type == std::to_underlying(WalRecordType::HardState)) {
         while (const auto field = fields.next())
             (field->number == 1   ? state.term
              : field->number == 2 ? state.vote

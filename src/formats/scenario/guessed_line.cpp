@@ -95,7 +95,7 @@ bool TypedLine::isVerbOneOf(const char *verbs) const
 QString TypedLine::takeClient(const Names &names)
 {
     QString name = firstWordOfLine(rest);
-    if (std::ranges::count(names.clients, name.toStdString()) == 0)
+    if (!std::ranges::contains(names.clients, name.toStdString()))
         return {};
     rest = rest.mid(name.size()).trimmed();
     return name;

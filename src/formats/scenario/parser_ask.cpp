@@ -57,7 +57,7 @@ bool Parser::readAskedOptions(line::Ask &ask)
         const QString &option = word.values[0].text;
         if (option.trimmed().isEmpty())
             return refuse(word.column, QStringLiteral("this answer is empty: give it a text"));
-        if (std::ranges::count(ask.options, option) > 0)
+        if (std::ranges::contains(ask.options, option))
             return refuse(word.column,
                           QStringLiteral("%1 is given twice: remove one").arg(told(option)));
         if (ask.options.size() == kMostAnswerOptions)

@@ -183,7 +183,7 @@ void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &o
                                      QStringLiteral("with"), QStringLiteral("servers"),
                                      QStringLiteral("nodes")};
     for (const Value &value : given) {
-        const bool isOption = std::ranges::count(options, value.text, &Option::name) > 0;
+        const bool isOption = std::ranges::contains(options, value.text, &Option::name);
         if ((isOption || between.contains(value.text)) && isDoubtful(value))
             complain(value.column,
                      isOption ? QStringLiteral("\"%1\" is an option without a value: write %1=…")

@@ -84,7 +84,7 @@ bool Parser::isEndpointName(const Value &value) const
 /// leader may be a server that is also listed by name.
 bool Parser::addOnce(std::vector<NodeId> &servers, NodeId server, const Value &value)
 {
-    if (std::find(servers.begin(), servers.end(), server) == servers.end())
+    if (!std::ranges::contains(servers, server))
         servers.push_back(server);
     else if (!m_leader)
         complain(value.column,
@@ -128,7 +128,7 @@ std::optional<std::vector<NodeId>> Parser::endpointList(const Word &option)
         const auto one = endpoint(value);
         if (!one)
             return std::nullopt;
-        if (std::find(result.begin(), result.end(), *one) == result.end())
+        if (!std::ranges::contains(result, *one))
             result.push_back(*one);
     }
     return result;

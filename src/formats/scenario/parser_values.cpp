@@ -107,14 +107,12 @@ std::optional<std::uint32_t> Parser::count(const Value &value, std::uint32_t lea
 
 std::optional<Index> Parser::index(const Value &value)
 {
-    const auto result = count(value, 0, kMostIndex);
-    return result ? std::optional(Index{*result}) : std::nullopt;
+    return count(value, 0, kMostIndex).transform([](auto read) { return Index{read}; });
 }
 
 std::optional<Term> Parser::term(const Value &value)
 {
-    const auto result = number(value, 0, kMostTerm);
-    return result ? std::optional(Term{*result}) : std::nullopt;
+    return number(value, 0, kMostTerm).transform([](auto read) { return Term{read}; });
 }
 
 std::optional<std::pair<Term, Index>> Parser::termAndIndex(const Value &value)

@@ -52,7 +52,7 @@ bool isNumberedLike(const Span &label, const QList<Span> &names)
 {
     static const auto digits = caselessPattern(uR"(\d+)"_s);
     const auto stemOf = [](const Span &words) { return QString(words.text).remove(digits); };
-    return label.text.contains(digits) && std::ranges::count(names, stemOf(label), stemOf) > 0;
+    return label.text.contains(digits) && std::ranges::contains(names, stemOf(label), stemOf);
 }
 
 /// True if `label` may be a further name. It may not if it alone has no number at its end.
@@ -287,7 +287,7 @@ FoundTable findWithNames(QString text, const NamePlaces &places)
         // Outside a heading's cells, only a colon shows that a name without entries is a server.
         const QString rest = text.sliced(name.end()).section(u'\n', 0, 0);
         const bool needsColon =
-            (!places.corner || std::ranges::count(places.doubtfulNames, name.at, &Span::at) > 0)
+            (!places.corner || std::ranges::contains(places.doubtfulNames, name.at, &Span::at))
             && !rest.contains(u':');
         replace(name, standIns.back() + (needsColon ? u":"_s : QString()));
     }
@@ -346,7 +346,7 @@ QString withWholeTerms(const QString &text)
     Span whole{0, text};
     whole.blankOut(fraction);
     const auto hasPair = [](const TableLine &row) {
-        return std::ranges::count(row.items, LogToken::Kind::Pair, &LogToken::kind) > 0;
+        return std::ranges::contains(row.items, LogToken::Kind::Pair, &LogToken::kind);
     };
     return std::ranges::any_of(findTable(whole.text).rows, hasPair) ? text : whole.text;
 }

@@ -89,7 +89,7 @@ FoundTable withSummaryAsSuspect(FoundTable table, const Situation &logs)
     const QList<Span> suspects = suspectNamesIn(table, logs);
     table.doubtfulNames = doubtful;
     for (const TableLine &row : std::as_const(table.rows))
-        if (!table.suspectedRow && std::ranges::count(suspects, row.head.at, &Span::at) > 0
+        if (!table.suspectedRow && std::ranges::contains(suspects, row.head.at, &Span::at)
             && !row.name.isEmpty() && !row.name.back().isDigit() && !row.items.isEmpty()
             && row.items.front().at() < row.source.end()) // Otherwise it is a column.
             table.suspectedRow = row.source;

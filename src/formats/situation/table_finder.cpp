@@ -514,7 +514,7 @@ private:
     {
         for (const auto &[title, cell] : unreadCellsOf(line, heading))
             if (const Span &shown = title.text.isEmpty() ? cell : title;
-                std::ranges::count(m_table.unreadColumns, shown.at, &Span::at) == 0)
+                !std::ranges::contains(m_table.unreadColumns, shown.at, &Span::at))
                 m_table.unreadColumns << shown;
     }
 

@@ -428,7 +428,7 @@ void findServersWithLongNames(Heading &heading)
         return;
     // Beside names of one word, a title in lower case, such as "client id", is no name.
     const bool hasShortNames =
-        std::ranges::count(heading.columns, ColumnKind::Server, &Heading::Column::kind) > 0;
+        std::ranges::contains(heading.columns, ColumnKind::Server, &Heading::Column::kind);
     for (auto &[title, kind] : heading.columns)
         if (kind == ColumnKind::Other && title.text.contains(u' ') && isShortTitle(title.text)
             && !title.text.contains(value) && !(hasShortNames && title.text.front().isLower()))

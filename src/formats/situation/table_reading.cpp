@@ -69,7 +69,7 @@ private:
         static const auto reserved = caselessPattern(u"^(?:all|none|not)$"_s);
         const auto isTaken = [this](const QString &name) {
             return logs().names().find(name.toStdString())
-                   || std::ranges::count(m_rows, name, &TableLine::name) > 0;
+                   || std::ranges::contains(m_rows, name, &TableLine::name);
         };
         const TableLine &row = m_rows[id.value];
         QString name = row.name;

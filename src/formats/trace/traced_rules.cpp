@@ -16,7 +16,7 @@ void TracedRules::begin(const TraceHeader &header)
 void TracedRules::take(const act::Set &set)
 {
     for (std::size_t place = 0; place < kMaxServers; ++place) {
-        if (!set.servers.empty() && std::ranges::count(set.servers, Names::serverId(place)) == 0)
+        if (!set.servers.empty() && !std::ranges::contains(set.servers, Names::serverId(place)))
             continue;
         set.change.applyTo(m_optionsByServer[place]);
         m_wasAnyRuleEverDisabled =

@@ -76,7 +76,7 @@ void MemberCommands::addServer()
     const auto isTaken = [this](const std::string &name) {
         const bool mayBeComing = m_session->isBehind() || !m_session->shown().can.repeats;
         return (mayBeComing && m_requestedServerNames.contains(name))
-               || std::ranges::count(view()->servers, name, &ServerView::name) > 0;
+               || std::ranges::contains(view()->servers, name, &ServerView::name);
     };
     std::size_t number = view()->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))

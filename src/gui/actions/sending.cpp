@@ -10,7 +10,7 @@ namespace {
 
 bool isOutsideClient(const Snapshot &shown, const ClientView &client)
 {
-    return std::ranges::count(shown.externalClientIds, client.id) > 0;
+    return std::ranges::contains(shown.externalClientIds, client.id);
 }
 
 } // namespace

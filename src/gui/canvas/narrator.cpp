@@ -125,10 +125,10 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     }
     // While a lesson is paused at a page, the headline shows the state instead of the news, because
     // the page's text refers to the state. The news of a fast-forward is still shown.
-    const bool isPausedAtPage =
-        snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
-        && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
-               > 0;
+    const bool isPausedAtPage = snapshot.lesson && !snapshot.playing && !snapshot.headsFor
+                                && !snapshot.news.isFastForward
+                                && std::ranges::contains(snapshot.lesson->pages, snapshot.moment(),
+                                                         &LessonState::Page::moment);
     const PresentedPage page = bookmarkPageOf(snapshot);
     News news = snapshot.news;
     // Normally the headline keeps reporting a violation. Once a lesson has moved on from a page

@@ -54,7 +54,7 @@ void EtcdCommands::updateCommands()
     const QString obstacle = live ? QString() : tr("go to live first");
     m_commands->allow(CommandId::Hold, isLink || id ? obstacle : tr("select a message or a link"));
     (*m_commands)[CommandId::Hold]->setChecked(
-        isLink ? std::ranges::count(shown.heldLinks, std::pair(link->from, link->to)) > 0
+        isLink ? std::ranges::contains(shown.heldLinks, std::pair(link->from, link->to))
                : live && std::ranges::any_of(live->inFlight, isHeld));
     m_commands->allow(CommandId::KeepMark, obstacle);
     m_commands->allow(CommandId::BackToMark,

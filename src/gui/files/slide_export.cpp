@@ -95,7 +95,7 @@ QString SlideExport::omissionWords() const
     const std::vector<int> told = toldBranchesOf(live, m_parts.bookmarks->all());
     QStringList names;
     for (const BranchFacts &branch : live.branches->all)
-        if (std::ranges::count(told, branch.id) == 0)
+        if (!std::ranges::contains(told, branch.id))
             names << QStringLiteral("“%1”").arg(briefBranchTitle(branch));
     if (names.size() > kMostNamed)
         names = names.first(kMostNamed) << tr("and %1 more").arg(names.size() - kMostNamed);

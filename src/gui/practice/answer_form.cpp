@@ -107,7 +107,7 @@ std::optional<AnswerForm::PickInPart> AnswerForm::choiceAt(const Hit &what) cons
             continue;
         const unsigned pick = isServer ? server->value : entry->index.value;
         const std::vector<unsigned> possible = practice::possiblePicks(m_question, i);
-        if (std::count(possible.begin(), possible.end(), pick) > 0 && (!found || !isServer))
+        if (std::ranges::contains(possible, pick) && (!found || !isServer))
             found = PickInPart{i, pick};
     }
     return found;

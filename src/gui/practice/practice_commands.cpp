@@ -41,7 +41,7 @@ bool worksInPractice(const CommandSpec &spec)
                                        Quit,     BiggerType, SmallerType,    FullScreen,
                                        Present,  EditLogs};
     return spec.menu == Menu::Help || spec.menu == Menu::Theme || spec.menu == Menu::Terms
-           || std::count(std::begin(kAnywhere), std::end(kAnywhere), spec.command) > 0;
+           || std::ranges::contains(kAnywhere, spec.command);
 }
 
 } // namespace

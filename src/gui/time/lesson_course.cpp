@@ -55,7 +55,7 @@ bool LessonCourse::isInFastForward(const BranchPoint &point) const
 
 LessonPacing LessonCourse::sceneTo(std::optional<std::size_t> page) const
 {
-    return {fastForwards(), page ? std::optional(pages()[*page].point()) : std::nullopt};
+    return {fastForwards(), page.transform([this](std::size_t at) { return pages()[at].point(); })};
 }
 
 LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool showsFastForward,

@@ -105,8 +105,8 @@ void ExtensionRows::handleCheckQuorumClicked()
     OptionsChange change;
     change.checkQuorum = m_checkQuorumBox->isChecked();
     if (!m_checkQuorumBox->isChecked()
-        && m_readModeBox->currentIndex() == static_cast<int>(ReadBy::Lease)) {
-        m_readModeBox->setCurrentIndex(static_cast<int>(ReadBy::Index));
+        && m_readModeBox->currentIndex() == std::to_underlying(ReadBy::Lease)) {
+        m_readModeBox->setCurrentIndex(std::to_underlying(ReadBy::Index));
         change.read = ReadBy::Index;
     }
     Q_EMIT changed(change);

@@ -210,7 +210,7 @@ void RunNotices::handleLiveChanged(const Snapshot &live, const Snapshot &before)
     // the checks or one of Raft's rules were turned off, because that was done on purpose.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff
-            && std::ranges::count(before.unchecked, gap.cause, &Unchecked::cause) == 0)
+            && !std::ranges::contains(before.unchecked, gap.cause, &Unchecked::cause))
             m_bar->tell(MessageBar::Tone::Note, QString::fromStdString(uncheckedWords(gap)));
     if (!live.filesProblem.isEmpty() && live.real.files != before.real.files)
         showFilesProblem();

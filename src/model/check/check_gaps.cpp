@@ -16,7 +16,7 @@ void CheckGaps::add(const Unchecked &gap)
     known->count += gap.count;
     for (const std::string &subject : gap.subjects)
         if (known->subjects.size() <= Unchecked::kMostNamed
-            && std::ranges::find(known->subjects, subject) == known->subjects.end())
+            && !std::ranges::contains(known->subjects, subject))
             known->subjects.push_back(subject);
 }
 

@@ -127,9 +127,9 @@ TermVotes &StoryMemory::findOrAddVotes(Term term)
     // candidacy, then terms with several voters, then recent terms. A cut-off candidate goes
     // through many terms that are never looked up again.
     const auto worth = [this](const TermVotes &termVotes) {
-        return std::tuple(std::ranges::count(servers, termVotes.term, &Server::lastCandidacyTerm)
-                              > 0,
-                          termVotes.voters().size() > 1, termVotes.term);
+        return std::tuple(
+            std::ranges::contains(servers, termVotes.term, &Server::lastCandidacyTerm),
+            termVotes.voters().size() > 1, termVotes.term);
     };
     TermVotes &least = *std::ranges::min_element(votesByTerm, {}, worth);
     highestForgottenTerm = std::max(highestForgottenTerm, least.term);

@@ -386,8 +386,7 @@ void RequestCheck::checkSnapshotFields(const SentRequest &sent)
     const std::int64_t term = leader.termAt(request.lastIndex);
     const IndexRange entries{std::min(request.lastIndex, leader.snapshotIndex),
                              request.lastIndex + 1};
-    if (std::ranges::find(sent.states, request.lastIndex, &PastState::snapshotIndex)
-        == sent.states.end())
+    if (!std::ranges::contains(sent.states, request.lastIndex, &PastState::snapshotIndex))
         report(sent.at,
                phrase("Recording", "%1 sends lastIncludedIndex %2, and its snapshot ends at %3")
                    .arg(senderName(sent.at), integerText(request.lastIndex - request.indexShift),

@@ -404,7 +404,7 @@ bool isForeignEvent(std::string_view text)
     scan.finish();
     constexpr std::array<std::string_view, 7> kOwn{"make", "call", "got", "back",
                                                    "st",   "kill", "note"};
-    return !scan.failed() && std::ranges::count(kOwn, event) == 0;
+    return !scan.failed() && !std::ranges::contains(kOwn, event);
 }
 
 } // namespace

@@ -267,8 +267,8 @@ private:
         const bool leads = isUp && server->status.role == Role::Leader;
         const bool isDown = lane.id.isServer() && !isUp;
         const bool isLit = m_options.focused == lane.id
-                           || std::ranges::count(m_options.lit, lane.id) > 0
-                           || std::ranges::count(m_options.picked, Hit(lane.id)) > 0;
+                           || std::ranges::contains(m_options.lit, lane.id)
+                           || std::ranges::contains(m_options.picked, Hit(lane.id));
         if (isLit || m_options.hovered == lane.id)
             m_painter.setPen(pen(isLit ? m_theme.accent : m_theme.quiet, 2));
         else

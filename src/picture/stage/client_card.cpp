@@ -162,7 +162,7 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
         return;
     drawHighlightBackground(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
                             options.focused == client.id,
-                            std::ranges::count(options.lit, client.id) > 0);
+                            std::ranges::contains(options.lit, client.id));
     const qreal edge = drawing.line(1.2);
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Card, client.status.open, qRound(box.width() * 8),

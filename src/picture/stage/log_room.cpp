@@ -96,7 +96,7 @@ public:
         std::vector<LogColumn> best = allocateOnce(anchor);
         const Index newest = std::min(m_lastIndex, anchor.value_or(m_lastIndex));
         m_focus = focus;
-        m_wasUnfolded = std::ranges::count(best, Folded, &LogColumn::kind) == 0;
+        m_wasUnfolded = !std::ranges::contains(best, Folded, &LogColumn::kind);
         const std::vector<Index> subjects = focusedIndexesUpTo(newest);
         if (std::ranges::all_of(subjects, [&](Index at) {
                 return textWidthAt(at)
@@ -111,7 +111,7 @@ public:
             return 2 * std::ranges::count_if(subjects, hasText) + (keepsNewest ? 1 : 0);
         };
         for (const Index at : subjects)
-            if (std::ranges::count(m_namedIndexes, at) == 0)
+            if (!std::ranges::contains(m_namedIndexes, at))
                 m_namedIndexes.push_back(at);
         auto most = merit() - 1;
         for (const qreal shortened : {kShortenedColumn, 5.2, 4.0, kTightColumn, kNarrowColumn}) {
@@ -222,7 +222,7 @@ private:
         const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
         // An index in `m_namedIndexes` may hold an overwritten entry. Its cell then has half the
         // height, with the term beside the text. So add the term's width for these indexes.
-        const bool isNamed = std::ranges::count(m_namedIndexes, at) > 0;
+        const bool isNamed = std::ranges::contains(m_namedIndexes, at);
         const Priority priority = isNamed                     ? Priority::Named
                                   : conflicts || at == newest ? Priority::NewestOrConflicting
                                   : isCommand                 ? Priority::Command

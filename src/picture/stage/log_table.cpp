@@ -109,7 +109,7 @@ bool LogColumns::shows(Index at) const
 
 bool LogColumns::isFolded() const
 {
-    return std::ranges::count(m_columns, LogColumn::Kind::Folded, &LogColumn::kind) > 0;
+    return std::ranges::contains(m_columns, LogColumn::Kind::Folded, &LogColumn::kind);
 }
 
 bool LogColumns::leavesRoomForValues() const
@@ -125,7 +125,7 @@ qreal LogColumns::right() const
 QRectF LogColumns::cell(NodeId server, const LogColumn &column) const
 {
     QRectF box(column.left, m_table.row(server).top(), column.width - m_gap, m_table.cellHeight);
-    if (std::ranges::count(m_halfHeightCells, EntryHit{server, column.first}) > 0)
+    if (std::ranges::contains(m_halfHeightCells, EntryHit{server, column.first}))
         box.setTop(box.top() + qFloor(box.height() / 2));
     return box;
 }

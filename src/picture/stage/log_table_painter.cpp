@@ -68,7 +68,7 @@ public:
             drawName(server);
             drawLog(server);
             drawPersistenceBar(m_drawing, m_table, m_columns, server);
-            if (std::ranges::count(losses, server.id, &LostEntries::server) == 0)
+            if (!std::ranges::contains(losses, server.id, &LostEntries::server))
                 drawPersistenceLabel(m_drawing, m_table, m_columns, server);
             if (!m_table.hasLedger)
                 drawTimeout(server.id);
@@ -171,7 +171,7 @@ private:
             m_table.row(server).adjusted(-m_fontSize * 0.3, -slack, m_fontSize * 0.3, slack),
             options.hovered == server || options.hoveredEntry.server == server,
             isLabel && options.focusedEntry.server == server,
-            std::ranges::count(options.lit, server) > 0);
+            std::ranges::contains(options.lit, server));
     }
 
     void drawName(const ServerView &server) const

@@ -146,7 +146,7 @@ public:
         const NodeId id = m_server.id;
         drawHighlightBackground(m_drawing, square(m_drawing.layout.figureRadius + 3),
                                 options.hovered == id || options.hoveredEntry.server == id,
-                                options.focused == id, std::ranges::count(options.lit, id) > 0,
+                                options.focused == id, std::ranges::contains(options.lit, id),
                                 true);
         const bool hasCrownOutside = m_leads && !m_hasWords;
         drawStamped(m_drawing, look(), square(m_radius * (hasCrownOutside ? 1.5 : 1) + 2),
@@ -155,7 +155,7 @@ public:
             drawTimer();
             drawBadges();
         }
-        if (std::ranges::count(options.picked, Hit(id)) > 0)
+        if (std::ranges::contains(options.picked, Hit(id)))
             drawPickedAnswerMark(m_drawing, onRim({1, -1}), badgeRadius() * 1.2);
     }
 

@@ -121,7 +121,7 @@ QStringList recentCommandTexts(const ClusterView &view)
         Index at = server.log.lastIndex();
         for (int left = kLastEntries; left > 0 && server.log.has(at); --left, at = at.previous()) {
             const Entry &entry = server.log.at(at);
-            if (!entry.command || std::ranges::count(seen, entry.command.get()) > 0)
+            if (!entry.command || std::ranges::contains(seen, entry.command.get()))
                 continue;
             if (entry.fromClient())
                 seen.push_back(entry.command.get());
@@ -161,7 +161,7 @@ QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most, bo
     std::vector<std::string> keys = values.recentlyWrittenKeys;
     keys.resize(std::min(keys.size(), most));
     for (auto pair = all.begin(); pair != all.end() && keys.size() < most; ++pair)
-        if (std::ranges::count(keys, pair->first) == 0)
+        if (!std::ranges::contains(keys, pair->first))
             keys.push_back(pair->first);
     std::ranges::sort(keys);
     QStringList texts;

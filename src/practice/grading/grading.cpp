@@ -77,7 +77,7 @@ GradedFiles readNamedFiles(QStringList names, const QString &prefix,
             all.push_back(damagedFileRow(
                 prefix + name,
                 {"it stands for a file that is only in iCloud; download that file"}));
-        else if (std::ranges::count(own, FileState::Graded, &GradedFile::state) > 0)
+        else if (std::ranges::contains(own, FileState::Graded, &GradedFile::state))
             all.push_back(
                 damagedFileRow(prefix + name, {"it is hidden; rename it to have it graded"}));
     }

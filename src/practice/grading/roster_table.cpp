@@ -324,7 +324,7 @@ QStringList normalizedWords(const QString &text, Accents accents)
             dropsMarks =
                 !QChar::isLetter(character) || QChar::script(character) == QChar::Script_Han
                 || (accents == Accents::Ignore
-                    && std::ranges::count(kScriptsWithOptionalMarks, QChar::script(character)) > 0);
+                    && std::ranges::contains(kScriptsWithOptionalMarks, QChar::script(character)));
         if (!isMark || !dropsMarks)
             kept += character;
     }

@@ -77,7 +77,7 @@ RaftOptions resumedOptions(RaftOptions options, std::optional<NodeId> server,
     options.broken = {};
     options.noop = true;
     for (const act::Set &set : named)
-        if (set.servers.empty() || (server && std::ranges::count(set.servers, *server) > 0))
+        if (set.servers.empty() || (server && std::ranges::contains(set.servers, *server)))
             set.change.applyTo(options);
     // Lease reads are unsafe without checkQuorum, so fall back to the default way of reading.
     if (!options.leaseIsSafe())

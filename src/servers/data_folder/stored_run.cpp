@@ -29,7 +29,7 @@ QString commaSeparatedNames(const std::vector<std::string> &names)
 
 bool containsName(const std::vector<std::string> &names, const std::string &name)
 {
-    return std::find(names.begin(), names.end(), name) != names.end();
+    return std::ranges::contains(names, name);
 }
 
 using OpenedStores = std::vector<Result<std::unique_ptr<NodeStore>>>;

@@ -217,7 +217,7 @@ private:
             return statement.is<line::Do>() && statement.number >= failures.front().line;
         };
         return m_script.isOfExplore && !failures.empty()
-               && std::ranges::count(failures, Failure::Kind::Skipped, &Failure::kind) == 0
+               && !std::ranges::contains(failures, Failure::Kind::Skipped, &Failure::kind)
                && std::ranges::none_of(m_script.statements, isLaterAction);
     }
 

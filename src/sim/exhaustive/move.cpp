@@ -1,12 +1,14 @@
 #include "sim/exhaustive/move.h"
 
+#include <utility>
+
 namespace flotilla::search {
 
 const char *moveKindName(MoveKind kind)
 {
     constexpr std::array<const char *, kMoveKindCount> kKindNames{"timeout", "vote",   "append",
                                                                   "command", "reboot", "release"};
-    return kKindNames[static_cast<std::size_t>(kind)];
+    return kKindNames[std::to_underlying(kind)];
 }
 
 std::string moveText(const Move &move, const Names &names)

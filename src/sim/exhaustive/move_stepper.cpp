@@ -14,7 +14,7 @@ std::vector<Move> MoveStepper::possibleMoves() const
 bool MoveStepper::play(const Move &move)
 {
     const std::vector<Move> moves = possibleMoves();
-    if (std::find(moves.begin(), moves.end(), move) == moves.end())
+    if (!std::ranges::contains(moves, move))
         return false;
     PackedState next = m_states.back();
     (void)m_space.play(next, move, TableAccess::Write);

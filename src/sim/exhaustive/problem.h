@@ -75,7 +75,7 @@ struct Problem {
 
     [[nodiscard]] bool allows(MoveKind kind, NodeId server) const
     {
-        return !forbiddenServersByMoveKind[static_cast<std::size_t>(kind)].contains(server);
+        return !forbiddenServersByMoveKind[std::to_underlying(kind)].contains(server);
     }
     [[nodiscard]] bool isCut(NodeId one, NodeId other) const;
 };

@@ -218,9 +218,7 @@ private:
     {
         for (const MessageView &waiting : m_engine.inFlight())
             if (waiting.message->from == server
-                && std::count(m_unusedVoteRequestIds.begin(), m_unusedVoteRequestIds.end(),
-                              waiting.id)
-                       > 0)
+                && std::ranges::contains(m_unusedVoteRequestIds, waiting.id))
                 perform(act::Drop{selectorFor(waiting)});
     }
 

@@ -84,9 +84,7 @@ bool hasVoteRequestFor(const ServerState &server, std::uint8_t peer)
 
 bool needsLeaderHistory(const Goal &goal)
 {
-    return std::count(goal.violations.begin(), goal.violations.end(),
-                      SafetyProperty::ElectionSafety)
-           > 0;
+    return std::ranges::contains(goal.violations, SafetyProperty::ElectionSafety);
 }
 
 } // namespace

@@ -65,7 +65,7 @@ std::vector<RecordedAction> activeTimerActions(const EngineState &state)
             kept.servers = state.names.serverIds();
         std::erase_if(kept.servers, [&](NodeId id) {
             const ServerView &server = state.servers[id.value];
-            return server.timer.set != done.at || std::ranges::count(waiting, &server) == 0;
+            return server.timer.set != done.at || !std::ranges::contains(waiting, &server);
         });
         if (!kept.servers.empty())
             found.insert(found.begin(), {done.at, 0, kept});

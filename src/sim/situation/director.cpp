@@ -193,7 +193,7 @@ void Director::routeNewMessages(const MessageFilter &shouldDeliver, const Messag
     std::vector<MessageView> delayed;
     bool anyArrives = false;
     for (const MessageView &sent : m_engine.inFlight()) {
-        if (std::count(m_heldMessageIds.begin(), m_heldMessageIds.end(), sent.id) > 0)
+        if (std::ranges::contains(m_heldMessageIds, sent.id))
             continue;
         if (shouldDeliver && shouldDeliver(*sent.message))
             anyArrives = true;

@@ -48,7 +48,7 @@ std::optional<std::string> whyUnreachable(const RunSetup &setup)
         const NodeSet witnesses = start.where([&](const Row &other) {
             return other.term >= row.term
                    && ((other.leads && other.term == row.term)
-                       || std::count(other.log.begin(), other.log.end(), Cell{*row.term}) > 0);
+                       || std::ranges::contains(other.log, Cell{*row.term}));
         });
         if (!row.votedFor && !row.leads && !behind.empty() && !witnesses.empty())
             row.votedFor = kVotedForNobody;

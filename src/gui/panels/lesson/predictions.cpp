@@ -81,7 +81,7 @@ void Predictions::updateVerdictCard(PredictionVerdict *card, std::optional<std::
         right << words.value(static_cast<qsizetype>(place));
     const QString answer = right.join(tr(" or "));
     const QString reason = lessonText(question.reason);
-    const bool isRight = option && std::ranges::count(*question.right, *option) > 0;
+    const bool isRight = option && std::ranges::contains(*question.right, *option);
     // The verdict on the previous page's question may appear above a new question. There, "The
     // answer: No" could be taken for the answer to the new question. So the card repeats the old
     // question. If the old answer is also an option of the new question, the verdict is reworded
