@@ -6,6 +6,8 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source packaging/deps/tools.sh
+use_fetched_cmake
+use_compiler
 build=build/release
 
 # Seven servers with two clients, and a leader that crashes every three seconds.
@@ -41,7 +43,8 @@ train() {
     $cli render $build/training.flotilla --at 1s --out $build/training.svg # it keeps a timeline
 }
 
-configure release "$@"
+# CMake also searches the folder that it is installed in, which may have a fetched Qt.
+configure release "-DCMAKE_IGNORE_PREFIX_PATH=$fetched/tools" "$@"
 if grep -qs 'CMAKE_CXX_COMPILER_ID "GNU"' $build/CMakeFiles/*/CMakeCXXCompiler.cmake; then
     export CCACHE_BASEDIR= # with a base_dir, ccache gives the two builds different paths, and the profile does not fit
     cmake $build -DFLOTILLA_PROFILE=generate

@@ -34,8 +34,17 @@ if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
     required+=" wayland"
 fi
 
-# Packages and the checks for contributors are built with the system's tools.
+# Packages and the checks for contributors are built with the system's Qt and compiler.
 can_use_conda() { [ "$purpose" = build ] || [ "$purpose" = tests ]; }
+can_use_fetched_cmake() { can_use_conda || [ "$purpose" = pack ] || [ "$purpose" = web ]; }
+
+use_what_was_fetched() {
+    if can_use_conda; then
+        use_tools
+    elif can_use_fetched_cmake; then
+        use_fetched_cmake
+    fi
+}
 
 is_there() { # second column of packages.sh, then the package's names
     local qt
@@ -76,6 +85,11 @@ names_of() { # lines of `missing`
 
 lacks() { grep -q "^$1 " <<<"$lacking"; }
 
+# True if conda-forge can supply what is lacking.
+can_fetch() {
+    can_use_conda || { can_use_fetched_cmake && ! grep -qvE '^(cmake|ninja) ' <<<"$lacking"; }
+}
+
 name_what_is_lacking() {
     local others
     say "Flotilla needs these, and has not found them:"
@@ -88,40 +102,47 @@ name_what_is_lacking() {
     [ -z "$others" ] || say "    $others"
 }
 
-offers_are_new_enough() {
-    local need package version old=
+# Fails if the system offers too old a compiler or Qt. If only its CMake is too old, takes that out of `lacking`.
+check_offers() {
+    local need package version only_cmake=yes old=
     for need in cmake:$cmake_least compiler:$gcc_least qt:$qt_least; do
         package=$(sed -n "s/^${need%:*} \([^ ]*\).*/\1/p" <<<"$lacking" | head -n 1)
         [ -n "$package" ] || continue
         version=$(offered_version "$package")
-        [ -z "$version" ] || at_least "$version" "${need#*:}" || old+=", $package $version"
+        if [ -n "$version" ] && ! at_least "$version" "${need#*:}"; then
+            old+=", $package $version"
+            [ "${need%:*}" = cmake ] || only_cmake=
+        fi
     done
-    [ -z "$old" ] || say "This system's packages are too old: ${old#, }."
-    [ -z "$old" ]
+    [ -n "$old" ] || return 0
+    say "This system's packages are too old: ${old#, }."
+    [ -n "$only_cmake" ] && can_use_fetched_cmake && grep -qvE '^(cmake|ninja) ' <<<"$lacking" || return 1
+    lacking=$(grep -v '^cmake ' <<<"$lacking")
+    cmake_is_too_old=yes
 }
 
 # Installs what is lacking, and the optional packages with it. If the system cannot supply it, says why and fails.
 install_from_system() {
-    local wanted
-    [ "$manager" != none ] && offers_are_new_enough || return 1
+    local extras cmake_is_too_old=
+    [ "$manager" != none ] && check_offers || return 1
     if needs_sudo && ! may_use_sudo; then
         say "You cannot use sudo here. An administrator could run: $(install_command) $(names_of "$lacking")"
         return 1
     fi
-    wanted=$lacking$'\n'$(missing "$optional")
-    say "These packages will be installed: $(names_of "$wanted")"
+    extras=$(missing "$optional")
+    say "These packages will be installed: $(names_of "$lacking"$'\n'"$extras")"
     ! needs_sudo || sudo true || return 1
     update_offers # one source that fails need not be ours
-    offers_are_new_enough || return 1
-    if ! install_packages "$(names_of "$wanted")"; then
+    check_offers || return 1
+    if ! install_packages "$(names_of "$lacking"$'\n'"$extras")"; then
         # An optional package may be the one that this system does not have.
-        [ "$wanted" != "$lacking"$'\n' ] && install_packages "$(names_of "$lacking")" || return 1
+        [ -n "$extras" ] && install_packages "$(names_of "$lacking")" || return 1
     fi
     hash -r
     lacking=$(missing "$required")
     [ -n "$lacking" ] || return 0
     name_what_is_lacking
-    say "Their packages are installed. Look for an older version in PATH or CXX that hides them."
+    [ -n "$cmake_is_too_old" ] || say "Their packages are installed. Look for an older version in PATH or CXX that hides them."
     return 1
 }
 
@@ -150,7 +171,7 @@ name_the_way_out() {
         # shellcheck disable=SC2016 # for the user's shell
         say '    /bin/bash -c "$(curl -fsSL https://raw.githubusercontent.com/Homebrew/install/HEAD/install.sh)"'
         say 'Follow the "Next steps" that it prints. Then run this command again.'
-    elif can_use_conda; then
+    elif can_fetch; then
         local installer
         installer=Miniforge3-$(uname -s)-$(uname -m).sh
         say "Flotilla can fetch them with conda, which needs no root. These lines install it in ~/miniforge3:"
@@ -187,7 +208,7 @@ fetch_build_tools() {
         exit 1
     fi
     rm -f "$builds"/quick/{CMakeCache.txt,build.ninja} # they name the tools of an earlier attempt
-    use_tools
+    use_what_was_fetched
 }
 
 get_required() {
@@ -203,9 +224,11 @@ get_required() {
             "If it is installed, update it to that of Xcode $apple_clang_least or later."
         exit 1
     fi
-    if can_use_conda && [ "$manager" != msys2 ] && ! is_git_bash && find_conda >/dev/null; then
-        install_from_system || fetch_build_tools
-    elif ! install_from_system; then
+    install_from_system && return
+    lacking=$(missing "$required")
+    if can_fetch && [ "$manager" != msys2 ] && ! is_git_bash && find_conda >/dev/null; then
+        fetch_build_tools
+    else
         name_the_way_out
         exit 1
     fi
@@ -250,10 +273,13 @@ if [ "$manager" = msys2 ] && [ -z "${MINGW_PACKAGE_PREFIX-}" ]; then
     say 'This shell of MSYS2 has no Qt. Open "MSYS2 UCRT64" from the Start menu, and run the command there.'
     exit 1
 fi
-if can_use_conda; then
-    use_tools
-fi
+use_what_was_fetched
 get_required
+if [ "$manager" = msys2 ] && ! has_cmake; then # MSYS2 does not support the update of a single package
+    say "Flotilla needs CMake $cmake_least or later, and that of MSYS2 is older." \
+        'Run "pacman -Syu" twice in its shell, and try again.'
+    exit 1
+fi
 if [[ "$required $optional" == *tests* ]]; then
     use_test_programs
     get_test_programs

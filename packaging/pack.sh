@@ -14,6 +14,9 @@ fi
 export SOURCE_DATE_EPOCH
 
 bash "$root/packaging/deps.sh" pack
+# shellcheck source=packaging/deps/tools.sh
+source "$root/packaging/deps/tools.sh"
+use_fetched_cmake
 options=()
 if [ "$(uname -s)" = Linux ]; then # the compiler's library is newer than that of the system, which Qt keeps using
     options=("-DCMAKE_EXE_LINKER_FLAGS=-static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL")

@@ -19,6 +19,9 @@ if ! command -v apt-get >/dev/null; then
     exit 1
 fi
 bash "$root/packaging/deps.sh" web
+# shellcheck source=packaging/deps/tools.sh
+source "$root/packaging/deps/tools.sh"
+use_fetched_cmake
 if [ -n "${QT_WASM-}" ] && [ ! -f "$qt/lib/cmake/Qt6Svg/Qt6SvgConfig.cmake" ]; then
     echo "There is no Qt for WebAssembly with the module Svg in QT_WASM=$QT_WASM. Without QT_WASM, this script builds" \
         "one." >&2

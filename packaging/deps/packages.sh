@@ -88,6 +88,7 @@ extra zip.h libzip-devel
 extra histedit.h libedit-devel
 pack zip.h libzip-devel
 pack histedit.h libedit-devel
+pack - libstdc++-static
 tests python3 python3
 tests go golang
 tests ps procps-ng

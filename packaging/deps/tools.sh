@@ -1,13 +1,13 @@
 # shellcheck shell=bash
 # Finds the tools that this computer has. Like all scripts of the first build, it has to work in macOS's bash 3.2.
 
-# CMakeLists.txt and cmake/language.cmake ask for the same versions of CMake, Qt and GCC.
+# CMakeLists.txt, cmake/language.cmake and windows/tools.ps1 ask for the same versions of CMake, Qt and GCC.
 cmake_least=4.4
 qt_least=6.4.2
 gcc_least=16
 clang_least=22
 apple_clang_least=16 # Apple counts in its own way; this is Xcode 16
-mingw_least=13       # the compiler that comes with Qt for Windows
+mingw_least=13       # the compiler that comes with Qt 6.8 to 6.11 for Windows
 
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 builds=$tree/build
@@ -38,13 +38,18 @@ is_fit_compiler() { # command, perhaps with arguments
     fi
 }
 
+# On Linux, even a new clang uses the library of the system's GCC.
+has_fit_library() { # compiler
+    [[ $(echo __cpp_lib_ranges_contains | $1 -std=c++2b -include version -E -P -x c++ - 2>/dev/null) != *__cpp_lib* ]]
+}
+
 # Prints the compiler to build with: CXX if it is set, or else the first one that is new enough.
 find_compiler() {
     local name
     local -a compilers=(c++ g++ "g++-$gcc_least" clang++ "clang++-$clang_least")
     [ -z "${CXX-}" ] || compilers=("$CXX")
     for name in "${compilers[@]}"; do
-        if is_fit_compiler "$name"; then
+        if is_fit_compiler "$name" && { [[ -n ${CXX-} || $name != clang* ]] || has_fit_library "$name"; }; then
             echo "$name"
             return
         fi
@@ -61,11 +66,11 @@ is_fit_qt() { # folder of Qt6Config.cmake
     at_least "$(sed -n 's/^set(PACKAGE_VERSION "\(.*\)")/\1/p' "$1"/Qt6ConfigVersion*.cmake 2>/dev/null)" $qt_least
 }
 
-# Prints the folders in which CMake looks for Qt, in its order.
+# Prints the folders in which CMake looks for Qt, in its order. A fetched Qt counts only after use_tools.
 qt_folders() {
     local prefix
     local -a prefixes
-    sed -n 's/^Qt6_DIR:PATH=//p' "$builds/quick/CMakeCache.txt" 2>/dev/null
+    sed -n 's/^Qt6_DIR:PATH=//p' "$builds/quick/CMakeCache.txt" 2>/dev/null | grep -vF "$fetched/" || true
     IFS=: read -ra prefixes <<<"${Qt6_ROOT-}:${Qt6_DIR-}:${CMAKE_PREFIX_PATH-}:$PATH"
     for prefix in "${prefixes[@]}"; do
         prefix=${prefix%/}
@@ -99,12 +104,30 @@ lacks_opengl() {
 
 # Sets the environment for a build: the compiler, and what deps.sh has fetched.
 use_tools() {
-    local tools=$fetched/tools compiler
-    if [ -f "$tools/packages" ]; then
+    local tools=$fetched/tools
+    if grep -qs qt6 "$tools/packages"; then
         export PATH=$tools/bin:$PATH CMAKE_PREFIX_PATH=$tools${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}
         [ ! -x "$tools/bin/c++" ] || unset CXX # its Qt needs its standard library
+    else
+        use_fetched_cmake
     fi
     use_test_programs
+    use_compiler
+}
+
+# Puts the CMake and Ninja that deps.sh has fetched first in the PATH. They get a folder of links, because CMake would
+# find the Qt and the other libraries beside their own folder.
+use_fetched_cmake() {
+    local tools=$fetched/tools
+    [ -f "$tools/packages" ] || return 0
+    if [ ! -L "$tools/links/ninja" ]; then
+        mkdir -p "$tools/links" && ln -sf "$tools"/bin/{cmake,cpack,ctest,ninja} "$tools/links"
+    fi
+    export PATH=$tools/links:$PATH
+}
+
+use_compiler() {
+    local compiler
     if compiler=$(find_compiler); then
         export CXX=$compiler
     fi

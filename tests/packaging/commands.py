@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """The README's two commands: what packaging/run.sh starts, and what the end of tests/run.sh says about skips. Also the
-training runs of packaging/build.sh."""
+tools of the other builds, and the training runs of packaging/build.sh."""
 
 import os
 import subprocess
@@ -65,10 +65,44 @@ class Run(Computer):
     def test_fetched_tools_come_first(self) -> None:
         fetched = self.home / ".cache/flotilla/tools"
         self.make_tools(fetched)
-        (fetched / "packages").touch()
+        (fetched / "packages").write_text("cmake ninja qt6-main gxx", encoding="utf-8")
         self.environment |= {"CXX": "g++-11", "DISPLAY": ":0"}
         self.run_sh()
         self.assertEqual(self.out, f"c++, {fetched}/bin/cmake\n")
+
+
+class OtherBuilds(Computer):
+    """run.sh has fetched all tools. The system has a g++-16 beside an older compiler and an older CMake."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.system("Linux")
+        self.make_tools(self.home, cmake="3.31.6", gcc=14)
+        self.stand_in(self.bin / "g++-16", "sed s/__GNUC__/16/")
+        self.stand_in(self.tree / "packaging/deps.sh")
+        self.fetched = self.home / ".cache/flotilla/tools"
+        self.make_tools(self.fetched)
+        for name in "cmake", "cpack":
+            self.stand_in(self.fetched / "bin" / name, f'echo "{name}, $CXX, $CMAKE_PREFIX_PATH, $PATH"')
+        (self.fetched / "packages").write_text("cmake ninja qt6-main gxx", encoding="utf-8")
+        (self.tree / "build/release").mkdir(parents=True)
+        self.path = f"{self.fetched}/links:{self.bin}"
+
+    def test_build_sh_takes_cmake_but_neither_qt_nor_the_compiler(self) -> None:
+        self.assertEqual(self.call("bash", str(self.tree / "packaging/build.sh")), 0, self.said)
+        self.assertEqual(self.out, f"cmake, g++-16, , {self.path}\n" * 2)
+        self.assertIn(f"|-DCMAKE_IGNORE_PREFIX_PATH={self.fetched}\n", self.said)
+
+    def test_pack_sh_takes_cpack(self) -> None:
+        self.environment["SOURCE_DATE_EPOCH"] = "1"
+        self.assertEqual(self.call("bash", str(self.tree / "packaging/pack.sh")), 0, self.said)
+        self.assertIn(f"cpack, , , {self.path}\n", self.out)
+
+    def test_web_sh_takes_cmake(self) -> None:
+        self.stand_in(self.bin / "apt-get")
+        self.stand_in(self.tree / "packaging/web/qt.sh", "cmake; exit 3")
+        self.assertEqual(self.call("bash", str(self.tree / "packaging/web.sh")), 3, self.said)
+        self.assertEqual(self.out, f"cmake, , , {self.path}\n")
 
 
 class Training(Computer):

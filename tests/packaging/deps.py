@@ -15,6 +15,10 @@ APT_GET = '''[ "$2" = install ] || exit 0
 [[ "$*" != *"${UNKNOWN_PACKAGE-?}"* ]] || exit 100
 printf '%s\\n' "${@:5}" >>"$COMPUTER/installed"
 cp -r "$COMPUTER"/tools/* "$COMPUTER"'''
+DNF = '''case $1 in
+-q) case ${!#} in cmake) echo 4.3.0 ;; gcc-c++) echo 16.0.1 ;; *) echo 6.10.2 ;; esac ;;
+install) printf '%s\\n' "${@:4}" >>"$COMPUTER/installed"; cp -r "$COMPUTER"/tools/* "$COMPUTER"; rm "$COMPUTER/bin/cmake" ;;
+esac'''
 CONDA = 'mkdir -p "$5" && cp -r "$COMPUTER"/tools/* "$5"'
 SUDO = '[ "$1" = -n ] || { echo Password: >&2; "$@"; }'
 
@@ -133,6 +137,16 @@ class Debian(System):
                 self.stand_in(self.bin / "c++", "echo " + macros.format(version))
                 self.assertEqual(self.deps() == 0, version == least, macros.format(version))
 
+    def test_a_clang_with_an_old_library_does_not_count(self) -> None:
+        self.bring_own_tools()
+        self.make_tools(self.home, gcc=12)
+        self.offer("3.25.1-1", "4:12.2.0-3", "6.4.2+dfsg-10")
+        self.stand_in(self.bin / "clang++-22", "sed s/__clang_major__/22/")
+        self.assertEqual(self.deps(), 1)
+        self.assertIn("Miniforge", self.said)
+        self.stand_in(self.bin / "clang++-22", "sed 's/__clang_major__/22/; s/__cpp_lib_ranges_contains/202207L/'")
+        self.assertEqual(self.deps(), 0, self.said)
+
     def test_conda_fetches_only_with_consent(self) -> None:
         self.have_conda_and_no_root()
         self.assertEqual(self.deps(), 1)
@@ -145,6 +159,19 @@ class Debian(System):
             os.write(keys, typed)
             self.assertEqual(self.deps(keyboard=terminal), code, self.said)
         self.assertIn("micromamba|create", self.said)
+
+    def test_packing_does_not_count_a_fetched_qt(self) -> None:
+        self.have_conda_and_no_root()
+        self.environment["FLOTILLA_FETCH"] = "yes"
+        self.assertEqual(self.deps(), 0, self.said)
+        (self.tree / "build/quick").mkdir(parents=True)
+        (self.tree / "build/quick/CMakeCache.txt").write_text(
+            f"Qt6_DIR:PATH={self.home}/.cache/flotilla/tools/lib/cmake/Qt6\n", "utf-8")
+        (self.bin / "apt-get").unlink()
+        for purpose in "pack", "web":
+            self.assertEqual(self.deps(purpose=purpose), 1)
+            self.assertIn("Qt 6.4.2 or later", self.said)
+            self.assertNotRegex(self.said, "CMake 4.4|Ninja|micromamba")
 
     def test_a_compiler_is_not_fetched_into_a_path_with_a_space(self) -> None:
         self.have_conda_and_no_root()
@@ -191,6 +218,39 @@ class Debian(System):
         self.assertNotIn("etcd-server", self.said + str(self.installed()))
 
 
+class Fedora(System):
+    """Its GCC and Qt are new enough, but its CMake is not."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.stand_in(self.bin / "dnf", DNF)
+        self.stand_in(self.bin / "rpm", 'grep -qx -- "$3" "$COMPUTER/installed"')
+        self.stand_in(self.bin / "sudo", SUDO)
+        self.environment["FLOTILLA_FETCH"] = "yes"
+
+    def test_cmake_alone_is_fetched(self) -> None:
+        self.stand_in(self.bin / "micromamba", CONDA)
+        self.assertEqual(self.deps(), 0, self.said)
+        self.assert_said_in_order("too old: cmake 4.3.0.", "will be installed: ninja-build gcc-c++ qt6-qtbase-devel",
+                                  "about 50 MB", "|conda-forge|cmake>=4.4|ninja\n")
+        self.assertNotIn("cmake", self.installed())
+        self.assertNotIn("hides them", self.said)
+        self.assertEqual(self.deps(), 0, self.said)
+        self.assertNotRegex(self.said, "dnf|micromamba")
+
+    def test_without_conda_the_rest_is_installed_once(self) -> None:
+        self.assertEqual(self.deps(), 1)
+        self.assert_said_in_order("dnf|install|", "CMake 4.4", "Miniforge")
+        self.assertEqual(self.deps(), 1)
+        self.assertNotIn("sudo", self.said)
+
+    def test_packing_gets_cmake_and_the_static_library(self) -> None:
+        self.stand_in(self.bin / "micromamba", CONDA)
+        self.assertEqual(self.deps(purpose="pack"), 0, self.said)
+        self.assertIn("|conda-forge|cmake>=4.4|ninja\n", self.said)
+        self.assertIn("libstdc++-static", self.installed())
+
+
 class Others(System):
     def test_msys2_gets_its_own_packages_once_and_without_root(self) -> None:
         self.stand_in(self.bin / "pacman", PACMAN)
@@ -207,6 +267,13 @@ class Others(System):
         self.environment |= {"MSYSTEM": "UCRT64", "MINGW_PACKAGE_PREFIX": "mingw-w64-ucrt-x86_64"}
         self.assertEqual(self.deps("MINGW64_NT-10.0"), 1)
         self.assertIn("pacman -Syu", self.said)
+
+    def test_msys2_with_an_old_cmake_is_told_to_update(self) -> None:
+        self.stand_in(self.bin / "pacman")
+        self.make_tools(self.home, cmake="4.1.2")
+        self.environment |= {"MSYSTEM": "UCRT64", "MINGW_PACKAGE_PREFIX": "ucrt"}
+        self.assertEqual(self.deps("MINGW64_NT-10.0"), 1)
+        self.assert_said_in_order("CMake 4.4", "pacman -Syu")
 
     def test_git_bash_is_led_to_the_powershell_script(self) -> None:
         self.environment["MSYSTEM"] = "MINGW64"

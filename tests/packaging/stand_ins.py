@@ -8,9 +8,10 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-BASIC_COMMANDS = ["bash", "cat", "cp", "dirname", "env", "grep", "head", "mkdir", "mktemp", "rm", "sed", "sort", "tee"]
+BASIC_COMMANDS = ["bash", "cat", "cp", "dirname", "env", "grep", "head", "ln", "mkdir", "mktemp", "rm", "sed", "sort",
+                  "tail", "tee"]
 SCRIPTS = ["packaging/deps.sh", "packaging/run.ps1", "packaging/windows/tools.ps1", "tests/run.ps1",
-           "packaging/build.sh", "packaging/run.sh", "packaging/walkthrough.sh",
+           "packaging/build.sh", "packaging/pack.sh", "packaging/run.sh", "packaging/web.sh", "packaging/walkthrough.sh",
            *(f"packaging/deps/{file.name}" for file in (ROOT / "packaging/deps").iterdir())]
 
 # Knows the packages that it has installed. It has no root to ask for.
