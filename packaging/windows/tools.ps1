@@ -69,6 +69,11 @@ function Use-Tools([string]$Purpose) {
                     'Without that variable, this script installs all tools.')
             }
         }
+        if ("$(@() | & cmake --version)" -match 'version (\d+\.\d+)' -and [version]$Matches[1] -lt [version]'4.4') {
+            Stop-Script ("Flotilla needs CMake 4.4 or later, but the one in the PATH is $($Matches[1]). Install a " +
+                'newer one from https://cmake.org/download, and put it first in the PATH. In the developer prompt ' +
+                'of Visual Studio, do that after the prompt has started.')
+        }
         return $qt
     }
     $msys = if ($env:MSYS2_ROOT) { $env:MSYS2_ROOT } else { 'C:\msys64' }

@@ -16,8 +16,8 @@ PWSH = conda_folder("scripts") + "/bin/pwsh"
 # The login shell of MSYS2. As there, the first update of a new installation ends it.
 BASH = '''[ "$MSYSTEM" = UCRT64 ] && [ -n "$CHERE_INVOKING" ] || exit 90
 if [ "$1" = -lc ]; then [ -e "$COMPUTER/updated" ] || { : >"$COMPUTER/updated"; exit 1; }; exit 0; fi
-MINGW_PACKAGE_PREFIX=mingw-w64-ucrt-x86_64 PATH=$MSYS2_ROOT/usr/bin:$PATH exec bash "${@:2}"'''
-CMAKE = '''[ "$1" != --version ] || exit 0
+MINGW_PACKAGE_PREFIX=mingw-w64-ucrt-x86_64 PATH=$MSYS2_ROOT/ucrt64/bin:$MSYS2_ROOT/usr/bin:$PATH exec bash "${@:2}"'''
+CMAKE = '''[ "$1" != --version ] || { echo "cmake version ${CMAKE_VERSION-4.4.4}"; exit; }
 [ "$2" != KIND=test ] || { echo 7; exit; }
 echo "what CMake prints"
 [ "$2" != PRESET=quick ] || { mkdir -p build/quick/bin && echo "Qt6_DIR:PATH=${4##*[=;]}" >build/quick/CMakeCache.txt; }
@@ -115,6 +115,18 @@ class PowerShell(Computer):
         self.assertEqual(self.script("packaging/run.ps1"), 0, self.said)
         self.assertNotIn("winget", self.said)
         self.assertIn("Qt/bin", (self.home / "path").read_text(encoding="utf-8"))
+
+    def test_an_old_cmake_is_refused_with_advice(self) -> None:
+        self.environment["CMAKE_VERSION"] = "3.31.6-msvc6"
+        self.assertEqual(self.script("packaging/run.ps1"), 1)
+        self.assert_said_in_order("needs CMake 4.4", "pacman -Syu")
+
+        (self.home / "Qt/lib/cmake/Qt6").mkdir(parents=True)
+        self.environment["CMAKE_PREFIX_PATH"] = f"{self.home}/Qt"
+        self.stand_in(self.bin / "cmake", CMAKE)
+        self.stand_in(self.bin / "ninja")
+        self.assertEqual(self.script("packaging/run.ps1"), 1)
+        self.assert_said_in_order("needs CMake 4.4", "PATH is 3.31.", "cmake.org")
 
 
 if __name__ == "__main__":
