@@ -14,9 +14,6 @@ option(FLOTILLA_ALL_TESTS "ctest also has the long tests and the checks of the s
 option(FLOTILLA_WHOLE_ENGINE "In a unity build, the engine is one unit: slow to compile, but optimised as a whole" OFF)
 set(FLOTILLA_HOMEPAGE "" CACHE STRING
     "Address of a published page of Flotilla, for the packages and for copied links; empty: there is none")
-if(FLOTILLA_HOMEPAGE STREQUAL "https://flotilla.example") # older build folders have this placeholder in their cache
-    set_property(CACHE FLOTILLA_HOMEPAGE PROPERTY VALUE "")
-endif()
 set(FLOTILLA_PROFILE "" CACHE STRING "Step of GCC's profile-guided optimisation: \"generate\" or \"use\"")
 set(FLOTILLA_SANITIZE "" CACHE STRING "Sanitizers for every target: \"address,undefined\" or \"thread\"")
 

@@ -5,11 +5,8 @@ set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/flotilla") # Debian w
 set(packaging "${CMAKE_CURRENT_LIST_DIR}")
 set(FLOTILLA_APP_ID example.flotilla.Flotilla)
 # Debian requires a mail address. The project has none, and the reserved domain .invalid says so.
-set(no_contact "The Flotilla authors <no-address@flotilla.invalid>")
-set(FLOTILLA_CONTACT "${no_contact}" CACHE STRING "Whom the packages name as their maintainer")
-if(FLOTILLA_CONTACT MATCHES "<authors@flotilla\\.example>") # older build folders have this placeholder in their cache
-    set_property(CACHE FLOTILLA_CONTACT PROPERTY VALUE "${no_contact}")
-endif()
+set(FLOTILLA_CONTACT "The Flotilla authors <no-address@flotilla.invalid>" CACHE STRING
+    "Whom the packages name as their maintainer")
 
 if(APPLE) # all of it is in the bundle
     set(CMAKE_INSTALL_BINDIR flotilla.app/Contents/MacOS)
