@@ -5,7 +5,9 @@ on: [push, pull_request]
 permissions: { contents: read }
 
 env:
-  QT_VERSION: 6.8.3 # of the packages for macOS and Windows
+  QT_VERSION: 6.12.1 # of the packages for macOS and Windows. It needs macOS 14.4, and MinGW 15.1
+  # The installer of Qt. Its release 3.3.0 cannot find Qt 6.11 or later for Windows.
+  AQT: git+https://github.com/miurahr/aqtinstall.git@4c759852b1108cc801d8e24979136b895b5155d4
   FLOTILLA_NO_SKIPS: 1 # a test that lacks a program fails
   SCENARIO: resources/scenarios/walkthrough.flotilla
 
@@ -19,7 +21,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 } # tests/build/added_files.py compares with an older commit
       - uses: ./.github/actions/tools
       - run: .ci/run
@@ -29,7 +31,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: packaging/deps.sh tests
       - run: cmake --preset dev -DBUILD_TESTING=ON
@@ -46,7 +48,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: tests/soak.sh tsan
 
@@ -54,7 +56,7 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: lukka/get-cmake@latest
       - run: tests/run.sh
       - run: packaging/run.sh --cli run "$SCENARIO"
@@ -63,7 +65,7 @@ jobs:
     runs-on: windows-2025
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: powershell -ExecutionPolicy Bypass -File tests\run.ps1
       - run: powershell -ExecutionPolicy Bypass -File packaging\run.ps1 --cli run $env:SCENARIO
 
@@ -71,10 +73,10 @@ jobs:
     runs-on: windows-2025
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
-        with: { version: "${{ env.QT_VERSION }}", arch: win64_msvc2022_64 }
+        with: { version: "${{ env.QT_VERSION }}", aqtsource: "${{ env.AQT }}", arch: win64_msvc2022_64 }
       - run: |
           $studio = & "${env:ProgramFiles(x86)}\Microsoft Visual Studio\Installer\vswhere.exe" -latest -property installationPath
           & "$studio\Common7\Tools\Launch-VsDevShell.ps1" -Arch amd64 -HostArch amd64 -SkipAutomaticLocation
@@ -100,7 +102,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl desktop-file-utils git lintian patchelf qt6-wayland rpm
           git config --system --add safe.directory "$GITHUB_WORKSPACE" # pack.sh asks for the time of the commit
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: packaging/pack.sh
       - run: lintian --fail-on error build/release/packages/*.deb
@@ -124,11 +126,13 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
-        with: { version: "${{ env.QT_VERSION }}" }
-      - run: packaging/build.sh "-DCMAKE_PREFIX_PATH=$QT_ROOT_DIR" "-DCMAKE_OSX_ARCHITECTURES=arm64;x86_64" -DLIBZIP_LIBRARY=OFF
+        with: { version: "${{ env.QT_VERSION }}", aqtsource: "${{ env.AQT }}" }
+      - run: >
+          packaging/build.sh "-DCMAKE_PREFIX_PATH=$QT_ROOT_DIR" "-DCMAKE_OSX_ARCHITECTURES=arm64;x86_64"
+          -DCMAKE_OSX_DEPLOYMENT_TARGET=14.4 -DLIBZIP_LIBRARY=OFF
       - name: Pack, in up to three tries # CPack calls hdiutil, which fails at random on runners
         working-directory: build/release
         run: cpack || { sleep 20 && cpack; } || { sleep 60 && cpack; }
@@ -139,10 +143,10 @@ jobs:
     runs-on: windows-2025
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: lukka/get-cmake@latest
       - uses: jurplel/install-qt-action@v4
-        with: { version: "${{ env.QT_VERSION }}", arch: win64_mingw, tools: tools_mingw1310 }
+        with: { version: "${{ env.QT_VERSION }}", aqtsource: "${{ env.AQT }}", arch: win64_mingw, tools: tools_mingw1510 }
       - run: packaging/build.sh -DCMAKE_CXX_COMPILER=g++
         shell: bash
       - run: choco install nsis -y --no-progress # makes the installer
@@ -167,7 +171,7 @@ jobs:
     env: { DEBIAN_FRONTEND: noninteractive }
     timeout-minutes: 15
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { pattern: linux-*, merge-multiple: true }
       - name: What every desktop has
         run: |
@@ -187,7 +191,7 @@ jobs:
     runs-on: ${{ matrix.mac }}
     timeout-minutes: 15
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { name: macos }
       - name: Open the image, in up to three tries # hdiutil fails at random on runners
         run: |
@@ -203,7 +207,7 @@ jobs:
     runs-on: windows-2025
     timeout-minutes: 15
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { name: windows }
       - run: |
           Start-Process (Get-Item flotilla*.exe) -ArgumentList /S -Wait
@@ -219,7 +223,7 @@ jobs:
     timeout-minutes: 15
     permissions: { contents: write }
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: { merge-multiple: true }
       - run: |
           packages=(*.deb *.AppImage *.dmg *.exe)

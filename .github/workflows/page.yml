@@ -13,9 +13,9 @@ jobs:
     container: debian:trixie
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
-      - uses: actions/cache@v5 # Qt for WebAssembly, which takes long to build
+      - uses: actions/cache@v6 # Qt for WebAssembly, which takes long to build
         with: { path: build/web/qt, key: "qt-${{ hashFiles('packaging/qt_sources.sh', 'packaging/web/qt.sh') }}" }
       - run: packaging/web.sh
         env: { REPOSITORY: "${{ github.server_url }}/${{ github.repository }}" }

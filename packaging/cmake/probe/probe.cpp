@@ -7,13 +7,17 @@
 #include <cstdio>
 #include <cstdlib>
 
+#ifndef _WIN32
+#include <unistd.h>
+#endif
+
 namespace {
 
 /// Prints Qt's warnings, which have the cause. Its last words would advise to install again.
 void endWithoutAbort(QtMsgType type, const QMessageLogContext & /*context*/, const QString &text)
 {
     if (type == QtFatalMsg)
-        std::_Exit(1);
+        _exit(1); // Qt's MinGW 15.1 cannot link std::_Exit()
     if (type == QtWarningMsg)
         std::fprintf(stderr, "%s\n", qPrintable(text));
 }
