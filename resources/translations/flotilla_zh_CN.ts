@@ -6117,14 +6117,14 @@ The old leader is still paused and still shows its crown. Messages pile up besid
     <message>
         <source>The client C1 wants the servers to store a command: x=3. Only the leader accepts commands.
 
-Each row is one server&apos;s list, its log. Entry 1, the no-op, is empty; the last page says why. A tick marks the last copy that the leader knows of.</source>
+Each row is one server&apos;s list, its log. Entry 1, the no-op, is empty; the last page says why. A tick marks the last entry that a server has confirmed.</source>
         <translation>客户端 C1 想写入一条命令：x=3。只有领导者接受命令。
 
-每一行是一台服务器的列表，叫作日志。条目 1 是空的，叫作 no-op，最后一页会说明原因。对勾标出领导者已知的最后一份副本。</translation>
+每一行是一台服务器的列表，叫作日志。条目 1 是空的，叫作 no-op，最后一页会说明原因。对勾标出每台服务器已确认的最后一个条目。</translation>
     </message>
     <message>
-        <source>Each server writes the entry to its disk and then replies. When a reply arrives, that copy gets a tick. The leader needs three ticks, with its own: three of five, a majority.</source>
-        <translation>每台服务器先把条目落盘，再回复。回复一到，那份副本就得到一个对勾。领导者需要三个对勾，包括自己的：五份里有三份，就是多数派。</translation>
+        <source>Each server writes the entry to its disk, and confirms it in a reply. When the leader gets the reply, that server&apos;s tick moves to entry 2. The leader needs three ticks there, with its own: three of five, a majority.</source>
+        <translation>每台服务器先把条目落盘，再回复确认。领导者收到回复后，那台服务器的对勾就移到条目 2。领导者需要那里有三个对勾，包括自己的：五份里有三份，就是多数派。</translation>
     </message>
     <message>
         <source>Now the client gets its reply: done. Raft never loses a command that it has confirmed.
@@ -6155,12 +6155,12 @@ So there can be two leaders for a short time, but never two in the same term. Th
 所以短时间内可以有两个领导者，但同一任期里绝不会有两个。旧领导者不会造成危害，因为服务器会拒绝较旧任期的消息。</translation>
     </message>
     <message>
-        <source>The leader knows that a majority has this entry of its own term. So it is committed, and solid: it is never lost, since that majority votes for no candidate with an older log.
+        <source>The leader knows that a majority has this entry of its own term. So it is committed, and solid. It is never lost, because that majority elects only servers that have it.
 
 The shape shows the three servers whose copies were counted first. The other replies are still on the way.
 
 The leader applies the command: its value of x is 3. Flotilla lists commits in leader_logs.db, which is no part of Raft.</source>
-        <translation>领导者得知多数派已有这个属于它自己任期的条目，因此提交，条目变为实心。它不会再丢失，因为这个多数派不会投票给日志更旧的候选者。
+        <translation>领导者得知多数派已有这个属于它自己任期的条目，因此提交，条目变为实心。它不会再丢失，因为这个多数派只会选出有这个条目的服务器。
 
 色块表示最先统计到副本的三台服务器。其他回复还在路上。
 
@@ -6169,10 +6169,10 @@ The leader applies the command: its value of x is 3. Flotilla lists commits in l
     <message>
         <source>The leader appends each command, a majority confirms it, the leader commits it, and the client gets its reply.
 
-Only an entry of the leader&apos;s own term is committed by counting. An older one could still be overwritten by a candidate that wins with newer entries; lesson 8 shows how. But a commit includes all earlier entries. So each new leader appends a no-op, to commit whatever its predecessors have left.</source>
+In this way, a leader commits only entries of its own term; lesson 8 says why. A commit includes all earlier entries. So each new leader appends a no-op, to commit whatever its predecessors have left.</source>
         <translation>领导者追加每条命令，多数派确认，领导者提交，客户端收到回复。
 
-只有领导者自己任期的条目才靠统计副本来提交。更旧的条目仍可能被凭更新条目当选的候选者覆盖，第 8 课会演示。不过一次提交也包含之前的所有条目。所以每个新领导者都追加一个 no-op，以提交前任留下的条目。</translation>
+领导者只用这种方式提交自己任期的条目，第 8 课会说明原因。一次提交也包含之前的所有条目。所以每个新领导者都追加一个 no-op，以提交前任留下的条目。</translation>
     </message>
 </context>
 <context>
