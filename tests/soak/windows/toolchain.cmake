@@ -7,6 +7,8 @@ cmake_path(SET mingw NORMALIZE "${CMAKE_CURRENT_LIST_DIR}/../../../build/conda/w
 set(CMAKE_C_COMPILER "${mingw}/bin/${triplet}-gcc")
 set(CMAKE_CXX_COMPILER "${mingw}/bin/${triplet}-g++")
 set(CMAKE_RC_COMPILER "${mingw}/bin/${triplet}-windres")
+# Two tests call clock_gettime(). It is in winpthreads, whose DLL does not come with this compiler.
+set(CMAKE_EXE_LINKER_FLAGS_INIT "-Wl,--undefined=clock_gettime -l:libwinpthread.a")
 set(CMAKE_CROSSCOMPILING_EMULATOR "${CMAKE_CURRENT_LIST_DIR}/wine.sh")
 
 # Libraries come from these folders, programs from this system.
