@@ -37,7 +37,7 @@ struct RaftOptions {
     Persist persist = Persist::Implicit;
     bool preVote = false; ///< ask before an election whether it could be won (dissertation, 9.6)
     bool checkQuorum = false;   ///< a leader that no majority answers steps down (6.2)
-    bool pipeline = false;      ///< entries are sent on before earlier ones are answered (10.2.1)
+    bool pipeline = false;      ///< entries are sent on before earlier ones are answered (10.2.2)
     std::uint32_t inflight = 8; ///< most such AppendEntries to each follower
     ReadBy read = ReadBy::Log;
     std::uint32_t compactAfter = 0; ///< so many entries are applied between two snapshots; 0: none is taken (§7)

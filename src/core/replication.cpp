@@ -201,7 +201,7 @@ void Raft::replicateTo(NodeId peer)
                              leader.lastRound, static_cast<std::uint64_t>(leader.lease.micros)});
 }
 
-/// With pipeline, entries follow each other without waiting for answers (dissertation, 10.2.1), as soon as
+/// With pipeline, entries follow each other without waiting for answers (dissertation, 10.2.2), as soon as
 /// the leader knows where the follower's log fits.
 bool Raft::mayGoOn(NodeId peer) const
 {

@@ -246,7 +246,7 @@ private Q_SLOTS:
         QVERIFY(server.sent<ClientReply>().empty());
     }
 
-    // Each entry goes to each follower once (10.2.1).
+    // Each entry goes to each follower once (10.2.2).
     void sendsEachEntryOnce()
     {
         RaftOptions options;
