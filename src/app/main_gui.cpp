@@ -31,6 +31,10 @@
 #include <set>
 #include <string_view>
 
+#ifndef _WIN32
+#include <unistd.h>
+#endif
+
 using namespace flotilla;
 
 namespace {
@@ -250,7 +254,7 @@ void tellOfStart(QtMsgType type, const QMessageLogContext &context, const QStrin
     if (type != QtFatalMsg)
         return say(stderr, qFormatLogMessage(type, context, text).toStdString());
     say(stderr, "flotilla: Qt cannot open the display; flotilla-cli does without one");
-    std::_Exit(4);
+    _exit(4); // Qt's MinGW 15.1 cannot link std::_Exit().
 }
 
 } // namespace
