@@ -22,6 +22,8 @@ constexpr qreal kCostOfLinks = 8;      ///< Added once if the label covers any l
 constexpr qreal kCostOfClientPath = 8; ///< Added if coversClientPath() is true.
 constexpr qreal kCostOfCircle = 20;    ///< Added if isInCircle() is true.
 constexpr qreal kCostOfLine = 1;
+/// Added if the line passes behind another label, such as a port, to which it would seem to point.
+constexpr qreal kCostOfHiddenLine = 4;
 
 /// Returns points along `outline` that are at most `step` apart.
 std::vector<QPointF> pointsAlong(const QPolygonF &outline, qreal step)
@@ -122,7 +124,7 @@ QRectF SetLabelPlacer::place(QSizeF size) const
         if (!m_isOnlySet || !best.isNull())
             return;
         if (const QRectF box = placeBeside(m_layout, m_room, id, size, 9);
-            !coversClientPath(box) && !coversLink(box))
+            !coversClientPath(box) && !coversLink(box) && !isLineHidden(box))
             best = box;
     });
     if (!best.isNull())
@@ -210,6 +212,19 @@ bool SetLabelPlacer::isInCircle(const QRectF &box) const
     return m_circle.size() > 3 && m_circle.intersects(QPolygonF(box));
 }
 
+/// True if the line from a label in `box` to its shape passes through space that is taken.
+bool SetLabelPlacer::isLineHidden(const QRectF &box) const
+{
+    const std::optional<QPointF> tie = tieOf(box);
+    if (!tie)
+        return false;
+    const QLineF line = tieLineOf(box, *tie);
+    return std::ranges::any_of(
+        pointsAlong(QPolygonF({line.p1(), line.p2()}), 5), [this](QPointF point) {
+            return !m_room.isFree(TurnedBox::of(boxAround(point, {2, 2})), 0);
+        });
+}
+
 qreal SetLabelPlacer::costOf(const QRectF &box) const
 {
     qreal cost = (crossesWall(box) ? kCostOfWall : 0) + (coversLink(box) ? kCostOfLinks : 0)
@@ -227,6 +242,8 @@ qreal SetLabelPlacer::costOf(const QRectF &box) const
     };
     if (std::ranges::any_of(m_layout.servers, isPassed) || isInOtherShape(line.pointAt(0.7)))
         cost += kCostOfCrossingLine;
+    else if (isLineHidden(box))
+        cost += kCostOfHiddenLine;
     return cost + kCostOfLine + 2 * distance(box, *tie) / m_layout.discRadius;
 }
 

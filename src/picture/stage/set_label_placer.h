@@ -61,6 +61,7 @@ private:
     [[nodiscard]] bool coversLink(const QRectF &box) const;
     [[nodiscard]] bool coversClientPath(const QRectF &box) const;
     [[nodiscard]] bool isInCircle(const QRectF &box) const;
+    [[nodiscard]] bool isLineHidden(const QRectF &box) const;
 
     const ClusterLayout &m_layout;
     const Room &m_room;
