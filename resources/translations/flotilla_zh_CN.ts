@@ -8341,6 +8341,14 @@ In this way, a leader commits only entries of its own term; lesson 8 says why. A
         <source>%1 started this term. %2 only passed it on.</source>
         <translation>这个任期由 %1 发起，%2 只是转达。</translation>
     </message>
+    <message>
+        <source>The votes of term %1 were split while %2 was blocked.</source>
+        <translation>%2 被阻塞期间，任期 %1 的选票被瓜分。</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 were split while %2 were blocked.</source>
+        <translation>%2 被阻塞期间，任期 %1 的选票被瓜分。</translation>
+    </message>
 </context>
 <context>
     <name>Notations</name>

@@ -474,7 +474,7 @@ class Witness:
 
     def can_win(self, candidate: str, term: int) -> bool:
         cluster, given = self.cluster, self.given[term]
-        undecided = set(cluster.states) - cluster.down - (cluster.stalled - cluster.paused) - set().union(*given.values())
+        undecided = set(cluster.states) - cluster.down - set().union(*given.values())
         free = {voter for voter in undecided - set(self.refused[candidate, term]) if cluster.carries(candidate, voter)}
         return cluster.is_majority(candidate, given[candidate] | free)
 

@@ -36,6 +36,8 @@ class Waits:
         self.cluster = witness.cluster
         self.blame = blame
         self.judged = 0
+        self.candidates: dict[int, set[str]] = defaultdict(set)  # by term, even if a failure has erased their votes
+        self.blocked: dict[int, set[str]] = defaultdict(set)  # by term, at the times when candidates gave it up
         self.steps: dict[int, list[Json]] = defaultdict(list)  # by the time of the last fact with a caption
         for step in story:
             self.steps[step["t"]].append(step)
@@ -47,6 +49,10 @@ class Waits:
 
     def take(self, line: Json) -> None:
         """Judges each step at the first line that fits it."""
+        if line["ev"] == "timeout":
+            self.candidates[line["st"]["currentTerm"]].add(line["node"])
+        if line["ev"] in ("timeout", "preTimeout"):
+            self.blocked[self.cluster.term(line["node"])] |= {one for one, time in self.cluster.blocked_for.items() if time}
         steps = self.steps.get(line["t"], [])
         for step in steps:
             facts = [fact for fact in step["facts"] if fact["t"] == line["t"]]
@@ -56,7 +62,7 @@ class Waits:
 
     def judge_action(self, line: Json, step: Json, facts: list[Json]) -> bool:
         verb, *words = line.get("text", "-").split() or ["-"]
-        if line["ev"] != "cmd" or verb not in ("delay", "dup") or not re.search("delays? |duplicates? ", step["title"]):
+        if line["ev"] != "cmd" or verb not in ("delay", "dup") or not re.match("(You|The network) (delay|duplicate)", step["title"]):
             return False
         options = dict(word.split("=", 1) for word in words)
         by, most = options.pop("by", ""), int(options.pop("max", 1 if verb == "dup" else 1 << 30))
@@ -94,22 +100,29 @@ class Waits:
         self.verify(is_open and not waits_for_disk if "waits" in told[2] else is_unsaved, step)
         return True
 
+    def has_no_winner(self, term: int) -> bool:
+        """True if no candidate has a majority, even with the votes that are not sent yet."""
+        given = self.witness.given[term]
+        return not self.witness.winners[term] and not any(self.cluster.is_majority(one, given[one]) for one in given)
+
     def judge_split(self, line: Json, step: Json) -> bool:
         if line["ev"] not in ("timeout", "preTimeout"):
             return False
         witness, node = self.witness, line["node"]
         if not any(fact["kind"] == "candidate" and fact["server"] == node for fact in step["facts"]):
             return False
-        if told := re.search(r"votes of term (\d+) were split", step["detail"]):
+        if told := re.search(r"votes of term (\d+) were split(?: while (.+) (?:was|were) blocked)?", step["detail"]):
             term = int(told[1])
-            rivals = [one for one, voters in witness.given[term].items() if voters]
-            has_majority = any(self.cluster.is_majority(one, witness.given[term][one]) for one in rivals)
-            self.verify(len(rivals) > 1 and not has_majority and not witness.winners[term], step)
+            if self.cluster.term(node) < term:
+                return False  # An earlier election begins at the same time.
+            rivals = self.candidates[term] | {one for one, voters in witness.given[term].items() if voters}
+            are_blocked = not told[2] or self.blocked[term].issuperset(names_in(told[2]))
+            self.verify(len(rivals) > 1 and self.has_no_winner(term) and are_blocked, step)
             return True
         if told := re.search(r"In term (\d+), (.+) did not save in time", step["detail"]):
             term = int(told[1])
             taken = {voter for voter, why in witness.refused[node, term].items() if "alreadyVoted" in why}
-            is_split = witness.is_split(term) and self.cluster.is_majority(node, witness.given[term][node] | taken)
+            is_split = self.has_no_winner(term) and self.cluster.is_majority(node, witness.given[term][node] | taken)
             have_votes = all(witness.ballots.longest_wait(one, term, line["t"]) is not None for one in names_in(told[2]))
             self.verify(have_votes or not is_split or term != self.cluster.term(node), step)
             return True

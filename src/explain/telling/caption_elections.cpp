@@ -47,9 +47,13 @@ NodeSet serversToldAsSaving(const StoryStep &step, const std::string &detail)
 
 } // namespace
 
-std::string CaptionWriter::slowSavesWords(Term term, NodeSet slowSavers) const
+std::string CaptionWriter::slowSavesWords(Term term, NodeSet slowSavers, bool isSplit) const
 {
-    return phrase("News", "In term %1, %2 did not save in time.")
+    const Phrase split =
+        slowSavers.size() == 1
+            ? phrase("News", "The votes of term %1 were split while %2 was blocked.")
+            : phrase("News", "The votes of term %1 were split while %2 were blocked.");
+    return (isSplit ? split : phrase("News", "In term %1, %2 did not save in time."))
         .arg(numeral(term), names(slowSavers));
 }
 
@@ -85,7 +89,7 @@ std::string CaptionWriter::electionDefeatWords() const
         return words(phrase("News", "In term %1, requests or votes were lost."));
     case Reason::VotesLate:
         if (!defeat->slowSavers.empty())
-            return slowSavesWords(defeat->term, defeat->slowSavers);
+            return slowSavesWords(defeat->term, defeat->slowSavers, defeat->isSplitAmongOthers);
         if (defeat->wasHeldUp)
             break;
         return words(defeat->areMessagesHeld

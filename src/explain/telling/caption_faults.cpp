@@ -71,7 +71,9 @@ bool lacksMajority(const fact::FailedRetries &failedRetries)
 /// loss to report. Servers with the same loss share a sentence.
 std::string CaptionWriter::lostStateWords() const
 {
+    // More would not fit into the headline. The limit of servers applies to several sentences.
     constexpr std::size_t kMostSentences = 2;
+    constexpr std::size_t kMostServers = 3;
     std::map<NodeId, const fact::LostState *> losses;
     for (const StoryFact &one : m_step.facts)
         if (const auto *lostState = one.as<fact::LostState>(); lostState && one.isCaptioned())
@@ -91,7 +93,7 @@ std::string CaptionWriter::lostStateWords() const
                                 : capitalised(lossSentenceOf(
                                     *lostState, phrase("News", "each of %1").arg(names(alike)))));
     }
-    if (sentences.size() > kMostSentences)
+    if (sentences.size() > kMostSentences || (sentences.size() > 1 && told.size() > kMostServers))
         return phrase("News", "%1 lose a part of their state.").arg(names(told));
     std::string words;
     for (const std::string &sentence : sentences)
@@ -385,7 +387,8 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
     case Cause::MessagesHeld:
         return phrase("News", "Requests and votes wait to be delivered.");
     case Cause::SlowSaves:
-        return slowSavesWords(failedRetries.term, failedRetries.slowSavers);
+        return slowSavesWords(failedRetries.term, failedRetries.slowSavers,
+                              failedRetries.isSplitAmongOthers);
     case Cause::TooFewRunning:
         if (m_titleFacts.back()->who.isClient())
             return phrase("News", "Too many servers are down. Restart them.");

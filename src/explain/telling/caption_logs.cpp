@@ -94,6 +94,8 @@ std::string CaptionWriter::reasonOf(const fact::Stored &stored) const
         return olderTermRuleWords();
     if (std::ranges::all_of(m_titleFacts, isResent))
         return phrase("News", "%1 has sent it again after a loss.").arg(name(stored.leader));
+    if (stored.isCommitted)
+        return {};
     if (stored.isLeaderSaving)
         return phrase("News", "%1 is still saving its own copy.").arg(name(stored.leader));
     return onlyIfStatingGeneralRule(

@@ -102,7 +102,7 @@ private:
     [[nodiscard]] std::string lostVoteWords() const;
     [[nodiscard]] std::string withSavingCandidates(const std::string &detail) const;
     [[nodiscard]] std::string withSavingVoters(const std::string &detail) const;
-    [[nodiscard]] std::string slowSavesWords(Term term, NodeSet slowSavers) const;
+    [[nodiscard]] std::string slowSavesWords(Term term, NodeSet slowSavers, bool isSplit) const;
     [[nodiscard]] std::string electionDefeatWords() const;
     [[nodiscard]] std::string voteRefusalWords(const StoryFact &refusal) const;
     [[nodiscard]] std::string grantedVoteWords(NodeId candidate) const;

@@ -289,7 +289,8 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
     if (!lastNetworkDefeat.slowSavers.empty())
         return {.cause = Cause::SlowSaves,
                 .term = lastNetworkDefeat.term,
-                .slowSavers = lastNetworkDefeat.slowSavers};
+                .slowSavers = lastNetworkDefeat.slowSavers,
+                .isSplitAmongOthers = lastNetworkDefeat.isSplitAmongOthers};
     if (lastNetworkDefeat.areMessagesHeld)
         return {Cause::MessagesHeld};
     // Report a split vote if no candidate could have won that term even with all remaining votes.
@@ -350,8 +351,7 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
 
 /// Returns the rivals with which `candidate` has split the vote, or an empty set. A split has three
 /// conditions. The candidate would have won with the votes that went to rivals. It would not have
-/// won with just the servers that refused it and voted for nobody. And no candidate can still win,
-/// without the servers that are down or stalled by a save.
+/// won with just the servers that refused it and voted for nobody. And no candidate can still win.
 NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -360,17 +360,11 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     const auto isEnough = [this](NodeId id, NodeSet votes) {
         return quorumOf(server(id), server(id).status).isMetBy(votes);
     };
-    // A save that begins now does not count: it may be that of the candidacy which is being told.
-    const auto hasBeenStalled = [this](const ServerView &one) {
-        return isRunning(one) && !canAct(one, m_scene.options)
-               && one.disk->save.value_or(SaveInProgress{}).begin < m_now;
-    };
     const auto canWin = [&](NodeId id) {
         const NodeSet undecided = allServers() - termVotes.voters() - termVotes.of(id).refused;
         return !termVotes.of(id).granted.empty()
                && isEnough(id, termVotes.of(id).granted | undecided.where([&](NodeId voter) {
-                      return server(voter).up && !hasBeenStalled(server(voter))
-                             && carriesMessages(m_scene.links, id, voter);
+                      return server(voter).up && carriesMessages(m_scene.links, id, voter);
                   }));
     };
     const NodeSet unused = own.refused - termVotes.voters();
@@ -403,8 +397,8 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
     const TermVotes::CandidateVotes &own = termVotes.of(id);
     const NodeSet down = own.droppedWhileDown & defeat.responsibleServers;
     const NodeSet dropped = defeat.responsibleServers - own.droppedWhileDown;
-    const bool isDownDecisive =
-        !quorumOf(change.server, change.before).isMetBy(allServers() - own.refused - down);
+    const fact::Quorum quorum = quorumOf(change.server, change.before);
+    const bool isDownDecisive = !quorum.isMetBy(allServers() - own.refused - down);
     if (defeat.reason == Reason::VotesDropped && (dropped.empty() || isDownDecisive))
         defeat.downVoters = down;
     defeat.areMessagesHeld = defeat.reason == Reason::VotesLate && m_scene.links.isManual();
@@ -412,13 +406,20 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
                        && mayHaveBeenHeldUp(id, memory().of(id).lastCandidacyAt);
     if (defeat.reason == Reason::VotesLate)
         defeat.slowSavers = slowSaversOf(change);
+    const NodeSet blocked = defeat.slowSavers - own.granted - only(id);
+    const auto hasEnoughVotes = [&](NodeId one) {
+        return quorumOf(server(one), server(one).status).isMetBy(termVotes.of(one).granted);
+    };
+    defeat.isSplitAmongOthers = !blocked.empty() && allServers().where(hasEnoughVotes).empty()
+                                && quorum.isMetBy(own.granted | own.votedForRival);
+    if (defeat.isSplitAmongOthers)
+        defeat.slowSavers = blocked;
     const NodeSet notAhead = allServers().where(
         [&](NodeId voter) { return endOf(server(voter).log) <= endOf(change.server.log); });
     defeat.isLogBehind =
         (defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes))
         || (defeat.reason == Reason::VotesDropped && defeat.downVoters.empty()
-            && !isRuleOff(id, Rule::UpToDate)
-            && !quorumOf(change.server, change.before).isMetBy(notAhead | own.granted));
+            && !isRuleOff(id, Rule::UpToDate) && !quorum.isMetBy(notAhead | own.granted));
     return defeat;
 }
 

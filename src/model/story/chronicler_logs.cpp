@@ -505,7 +505,7 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
                          fact::EntrySummary::of(log, last),
                          works && last <= lost.index && change.received->id > lost.messageId,
                          isUncommittedOlderTerm, change.before.currentTerm, isSaving,
-                         leads && waitsForOwnSave(sender, last)});
+                         leads && waitsForOwnSave(sender, last), last <= memory().committed});
 }
 
 } // namespace flotilla

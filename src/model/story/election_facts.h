@@ -102,6 +102,9 @@ struct NotElected {
     /// For Reason::VotesLate: the servers whose saves have made the votes late. These are voters,
     /// or the candidate alone. Empty if the run does not show that saves are the cause.
     NodeSet slowSavers = {};
+    /// True if `slowSavers` were blocked before they could vote, and the candidate would have won
+    /// with the votes that went to its rivals.
+    bool isSplitAmongOthers = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -115,6 +118,7 @@ struct NotElected {
         visit("_behind", it.isLogBehind);
         visit("_heldUp", it.wasHeldUp);
         visit("_slowSavers", it.slowSavers);
+        visit("_split", it.isSplitAmongOthers);
     }
 };
 

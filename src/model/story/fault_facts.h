@@ -300,6 +300,7 @@ struct FailedRetries {
     /// For Cause::SlowSaves: the servers whose saves have made the votes late. For Cause::NoLeader:
     /// the followers of `leader` that long saves block.
     NodeSet slowSavers = {};
+    bool isSplitAmongOthers = false; ///< For Cause::SlowSaves; see NotElected.
     /// The term of the election or pre-vote that begins with this fact; 0 for a client's retries.
     Term triedTerm = {};
     bool isPreVote = false;
@@ -323,6 +324,7 @@ struct FailedRetries {
         visit("committed", it.isCommitted);
         visit("_triedTerm", it.triedTerm);
         visit("_preVote", it.isPreVote);
+        visit("_split", it.isSplitAmongOthers);
     }
 };
 

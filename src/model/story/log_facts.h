@@ -67,6 +67,7 @@ struct Stored {
     bool isSaving = false;
     /// True if confirmations cannot commit `entry` until the leader's slow disk has saved it too.
     bool isLeaderSaving = false;
+    bool isCommitted = false; ///< True if `entry` was committed before the voter stored it.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -81,6 +82,7 @@ struct Stored {
         visit("currentTerm", it.currentTerm);
         visit("_saving", it.isSaving);
         visit("_leaderSaving", it.isLeaderSaving);
+        visit("_committed", it.isCommitted);
     }
 };
 
