@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY2(first.contains(u"The message's term is not older."), qPrintable(first));
     }
 
-    void aQuestionEndsWithItsEntry()
+    void aQuestionTellsOfTheDeletionOfItsEntry()
     {
         constexpr NodeId kLeader{2};
         stepUntil("The no-op is committed.");
@@ -95,7 +95,10 @@ private Q_SLOTS:
         m_window->session().act(act::Heal{});
         stepUntil("deletes \"lost\"");
         QTRY_COMPARE(find<QLabel>("whyTitle")->text(),
-                     QStringLiteral("Why did S3 delete entry 2?"));
+                     QStringLiteral("Why was entry 2 of S3 deleted?"));
+        const QAbstractItemModel *rows = find<QListView>("whyView")->model();
+        QVERIFY(rows->index(0, 0).data().toString().contains(u"S3 no longer has \"lost\""));
+        QVERIFY(rows->index(1, 0).data().toString().contains(u"In its place is a no-op"));
         QVERIFY(headline().detail.find("is not committed") != std::string::npos);
     }
 
