@@ -2,6 +2,8 @@
 
 #include "picture/label_maker.h"
 
+#include <QHash>
+
 #include <algorithm>
 
 namespace flotilla {
@@ -164,9 +166,15 @@ private:
 
 } // namespace
 
-QString shortenedAmong(const QString &text, const QStringList &set, const LabelFitTest &fits,
+QString shortenedAmong(const QString &text, const QStringList &set, const LabelFitTest &fitTest,
                        bool keepsEnd)
 {
+    // The search tries the same labels many times, most of all if little room is left for a key.
+    QHash<QString, bool> verdicts;
+    const LabelFitTest fits = [&](const QString &label) {
+        const auto known = verdicts.constFind(label);
+        return known != verdicts.constEnd() ? *known : *verdicts.insert(label, fitTest(label));
+    };
     if (keyLengthOf(text) > 0 && !fits(text)) {
         const KeyValueLabelMaker write(text, set, fits, keepsEnd);
         if (QString label = write.withKeyAndValue(); !label.isEmpty())

@@ -77,6 +77,15 @@ private Q_SLOTS:
         QVERIFY2(table.contains(" time to judge the logs of Figure 7 "), table.constData());
     }
 
+    /// Through fontconfig, the tests have only DejaVu, which has Arabic.
+    void namesTheScriptsWithoutAFont()
+    {
+        if (!qEnvironmentVariableIsSet("FONTCONFIG_FILE") || QSysInfo::kernelType() != u"linux")
+            QSKIP("This system's fonts are unknown");
+        const QString err = bench({QStringLiteral("paint")}).err;
+        QVERIFY2(err.contains(u"no font is installed for emoji, Thai, Chinese,"), qPrintable(err));
+    }
+
     void refusesAPartThatIsNone()
     {
         const Outcome outcome = bench({QStringLiteral("timelin")});

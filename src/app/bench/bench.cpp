@@ -159,6 +159,9 @@ int runBench(const QStringList &arguments)
         }
         if (!json && !ofPart.empty())
             out << part.name << ":\n" << asTable(ofPart) << Qt::flush;
+        for (const Figure &figure : ofPart)
+            if (!figure.warning.isEmpty())
+                err << "flotilla-cli bench: " << figure.warning << Qt::endl;
         figures.insert(figures.end(), ofPart.begin(), ofPart.end());
     }
     if (json)

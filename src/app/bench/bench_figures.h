@@ -18,6 +18,7 @@ struct Figure {
     double limit = 0;
     QString unit;
     bool isOfPackage = false; ///< its limit applies only to the fully optimised program
+    QString warning = {};     ///< Says why the value means less than usual; printed to stderr.
 
     [[nodiscard]] bool holds() const;
 };

@@ -3,11 +3,13 @@
 #include "picture/stage/stage_painter.h"
 #include "sim/pure_engine.h"
 
+#include <QFontMetricsF>
 #include <QImage>
 
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <utility>
 
 namespace flotilla::bench {
 
@@ -179,19 +181,39 @@ double labelMillis(const QString &value, int firstKey)
     return fineCpuMillis() - before;
 }
 
+/// Returns the values whose labels are measured, each with the name of its script. ASCII is first.
+std::vector<std::pair<QString, QString>> valuesOfScripts()
+{
+    return {{QStringLiteral("ASCII"), QStringLiteral("The parcel has left the warehouse today")},
+            {QStringLiteral("emoji"), QStringLiteral("📦 The parcel has left the warehouse today")},
+            {QStringLiteral("Thai"), QStringLiteral("พัสดุของคุณออกจากคลังสินค้าแล้วเมื่อเช้านี้")},
+            {QStringLiteral("Arabic"), QStringLiteral("غادر الطرد المستودع في صباح هذا اليوم")},
+            {QStringLiteral("Chinese"), QStringLiteral("您的包裹已于今天上午离开仓库正在运往目的地")}};
+}
+
+/// Returns a warning that names the scripts which are drawn as boxes, or "" if there are none.
+QString missingFontWarning()
+{
+    const QFontMetricsF metrics(Theme::light().base);
+    QStringList scripts;
+    for (const auto &[script, value] : valuesOfScripts())
+        if (!metrics.inFontUcs4(value.toUcs4().constFirst()))
+            scripts << script;
+    return scripts.isEmpty() ? QString()
+                             : QStringLiteral("no font is installed for %1, so the time for labels "
+                                              "is that of boxes")
+                                   .arg(scripts.join(QStringLiteral(", ")));
+}
+
 /// Returns the time for labels in the slowest of several scripts, divided by the time in ASCII.
 double labelRatioOfScripts()
 {
-    const std::array values{QStringLiteral("The parcel has left the warehouse today"),
-                            QStringLiteral("📦 The parcel has left the warehouse today"),
-                            QStringLiteral("พัสดุของคุณออกจากคลังสินค้าแล้วเมื่อเช้านี้"),
-                            QStringLiteral("غادر الطرد المستودع في صباح هذا اليوم"),
-                            QStringLiteral("您的包裹已于今天上午离开仓库正在运往目的地")};
+    const auto values = valuesOfScripts();
     std::vector<double> least(values.size(), std::numeric_limits<double>::max());
     int firstKey = 1000;
     for (int round = 0; round <= kRounds; ++round) // The first round loads the fonts.
         for (std::size_t i = 0; i < values.size(); ++i, firstKey += 10)
-            least[i] = std::min(least[i], labelMillis(values[i], firstKey));
+            least[i] = std::min(least[i], labelMillis(values[i].second, firstKey));
     return *std::max_element(least.begin() + 1, least.end()) / least.front();
 }
 
@@ -238,6 +260,7 @@ Result<Done> measurePaint(Figures &figures)
         "15 servers that append to 10,000 entries, 1920x1080", *stage, 8, unit);
     add(QStringLiteral("paint: labels, slowest script / ASCII"),
         "time for labels in the slowest script / in ASCII", labelRatioOfScripts(), 2, ratio);
+    figures.back().warning = missingFontWarning();
     return Done{};
 }
 
