@@ -117,6 +117,10 @@ class Piped(InFolder):
         self.assertNotIn("down", "".join(status["lines"]))
         self.assertIn("cut off from S1 and S2", status["lines"][3])
 
+    def test_a_blank_message_is_missing(self) -> None:
+        for line in "send", 'send "   "', 'send C1 " "':
+            self.assertIn("the message is missing", piped(line)[0].get("error", ""), line)
+
     def test_options_take_numbers_for_servers_and_values_stay(self) -> None:
         answers = piped("client C1 at=2", "drop from=s3,1 to=node2", "call C1 put x 1 at=2", 'submit C1 "a at=2" at=3',
                         "status = ok", "run 1s", "expect 2 log=1,1,1,1", options=("--data", "d"))

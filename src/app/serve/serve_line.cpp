@@ -18,7 +18,7 @@ ServeLine makeErrorLine(const QString &why)
 ServeLine makeSendLine(std::optional<NodeId> client, std::string command,
                        bool isQuotedOrKeyValueCall = true)
 {
-    if (command.empty())
+    if (QByteArrayView(command).trimmed().isEmpty())
         return makeErrorLine(QStringLiteral("the message is missing. Write: send hello"));
     if (command.size() > kMaxCommandBytes)
         return makeErrorLine(QStringLiteral("a message can have at most %1 bytes; shorten it")
