@@ -113,6 +113,7 @@ public:
         m_form->addRow(m_errorLabel);
         m_form->addRow(buttons);
         connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt's connection owns the copies.
         connect(buttons, &QDialogButtonBox::accepted, this, [this, makeSource, onAccepted] {
             if (!applyFiguresIn(this))
                 return;
