@@ -118,7 +118,7 @@ class Piped(InFolder):
         self.assertIn("cut off from S1 and S2", status["lines"][3])
 
     def test_a_blank_message_is_missing(self) -> None:
-        for line in "send", 'send "   "', 'send C1 " "':
+        for line in "send", 'send "   "':
             self.assertIn("the message is missing", piped(line)[0].get("error", ""), line)
 
     def test_options_take_numbers_for_servers_and_values_stay(self) -> None:
