@@ -1,6 +1,7 @@
 #include "app/browser_font.h"
 
 #include "gui/base/appearance.h"
+#include "picture/pdf_pages.h"
 
 #include <QFontDatabase>
 #include <QFontMetrics>
@@ -32,7 +33,7 @@ QPointer<Appearance> &appearanceOfPage()
 void noteMissingGlyph(unsigned long code)
 {
     static std::array<std::atomic_flag, kLastEastAsian + 1> isChecked;
-    if (code < kFirstEastAsian || code > kLastEastAsian)
+    if (code < kFirstEastAsian || code > kLastEastAsian || isEmbeddingFonts())
         return;
     const QChar character(static_cast<char16_t>(code));
     const bool mayBeInWholeFont = (character.isLetterOrNumber() || character.isPunct())

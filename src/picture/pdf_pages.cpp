@@ -103,6 +103,12 @@ GlyphRepairs &repairsOfThread()
     return repairs.localData();
 }
 
+bool &embeddingFlagOfThread()
+{
+    thread_local bool isEmbedding = false;
+    return isEmbedding;
+}
+
 /// The area of a glyph's image around the glyph's origin, in multiples of the font size.
 constexpr QRectF kGlyphArea(-0.125, -1.125, 1.5, 1.5);
 
@@ -213,18 +219,27 @@ std::optional<QByteArray> pdfOfPages(const QString &title, QSize size, int pageC
     repairsOfThread() = {};
     QPainter painter(&writer);
     painter.setRenderHint(QPainter::LosslessImageRendering);
-    for (int number = 0; number < pageCount; ++number) {
+    bool isCancelled = false;
+    for (int number = 0; number < pageCount && !isCancelled; ++number) {
         if (number > 0)
             writer.newPage();
-        if (!drawPage(painter, number))
-            return std::nullopt;
+        isCancelled = !drawPage(painter, number);
     }
+    embeddingFlagOfThread() = true;
     painter.end();
+    embeddingFlagOfThread() = false;
+    if (isCancelled)
+        return std::nullopt;
     makeSearchable(bytes);
     fixDates(bytes);
     setDocumentId(bytes, QUuid());
     setDocumentId(bytes, QUuid::createUuidV5(QUuid(), bytes));
     return bytes;
+}
+
+bool isEmbeddingFonts()
+{
+    return embeddingFlagOfThread();
 }
 
 void drawTextLine(QPainter &painter, QPointF topLeft, const QStaticText &text)

@@ -22,6 +22,10 @@ using PdfPageDrawing = std::function<bool(QPainter &painter, int number)>;
 [[nodiscard]] std::optional<QByteArray> pdfOfPages(const QString &title, QSize size, int pageCount,
                                                    const PdfPageDrawing &drawPage);
 
+/// True while pdfOfPages() embeds the fonts on this thread. Qt then looks up every character of
+/// Unicode in them, whether or not a text has it.
+[[nodiscard]] bool isEmbeddingFonts();
+
 /// Draws one line of text, as QPainter::drawStaticText() does. In a PDF, it also keeps Chinese text
 /// searchable, and puts an image on each emoji. Before version 6.12, Qt writes only the outlines of
 /// glyphs, and those of a colour font have none.

@@ -7,6 +7,7 @@ import json
 from browser import CTRL, ESC, F5, F11, SHIFT, Browser
 from window import Window, link_to_run
 
+HAS_WHOLE_FONT = "performance.getEntriesByType('resource').some(({name}) => name.includes('zh-whole'))"
 IS_FULL = "document.fullscreenElement"
 IS_PRESENTING = "!find('', 'View')"  # a presentation has no menu bar
 QT = "document.querySelector('#program > div').shadowRoot"
@@ -102,6 +103,7 @@ def download_slides(window: Window) -> None:
     assert pdf.rstrip().endswith("%%EOF"), pdf[-20:]
     assert pdf.count("/Type /Page\n") > 1
     # Qt looks up all characters when it embeds a font, and warns of scripts that the page's fonts lack.
+    assert not browser.run(HAS_WHOLE_FONT)
     browser.log = [line for line in browser.log if "OpenType support missing" not in line]
 
 

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from browser import CTRL
-from screen_steps import QT
+from screen_steps import HAS_WHOLE_FONT, QT
 from window import Window, link_to_run
-
-HAS_WHOLE_FONT = "performance.getEntriesByType('resource').some(({name}) => name.includes('zh-whole'))"
 
 
 def send_composed_word(window: Window) -> None:
