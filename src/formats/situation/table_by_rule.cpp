@@ -252,7 +252,7 @@ QList<NamePlaces> placesInCells(const Span &text)
             || indexInCell(below.front().label().text).value_or(*index + 1) == *index + 1;
         return {countsUp ? namesOfColumns(lines[first - 1]) : NamePlaces{}};
     }
-    const NamePlaces withoutHeading = namesOfRows(lines, {});
+    NamePlaces withoutHeading = namesOfRows(lines, {});
     if (!mayBeIndexLine(top, below))
         return {withoutHeading};
     const NamePlaces withHeading = namesOfRows(below, top.label());
@@ -271,8 +271,15 @@ QList<NamePlaces> placesInCells(const Span &text)
     if (isLikeNames || followsHeading || corner == Heading::Kind::Server
         || indexInCell(top.cells.value(1).text) > 1U)
         return {withoutHeading};
-    return top.width() > 3 ? QList{withHeading, withoutHeading}
-                           : QList{withoutHeading, withHeading};
+    if (top.width() > 3)
+        return {withHeading, withoutHeading};
+    const Span name = nameInLabel(top.label());
+    if (name.text.isEmpty() || withoutHeading.names.isEmpty()
+        || withoutHeading.names.front().at == name.at)
+        return {withoutHeading, withHeading};
+    // addNames() took the corner for a remark, so the line is likelier a heading.
+    withoutHeading.names.prepend(name);
+    return {withHeading, withoutHeading};
 }
 
 /// Lets findTable() read `text` with one rare letter in place of each name, and then puts the names
