@@ -8310,8 +8310,8 @@ In this way, a leader commits only entries of its own term; lesson 8 says why. B
         <translation>网络把%1延迟 %2。</translation>
     </message>
     <message>
-        <source>%1 stays a candidate until a leader or a timer ends that.</source>
-        <translation>%1 仍是候选者，直到出现领导者或计时器到期。</translation>
+        <source>%1 stays a candidate for now.</source>
+        <translation>%1 暂时仍是候选者。</translation>
     </message>
     <message>
         <source>A message from the leader %1 has arrived.</source>

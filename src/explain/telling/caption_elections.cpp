@@ -316,7 +316,7 @@ std::string CaptionWriter::refusedCandidateWords() const
     if (m_captionOptions.isLesson || !std::ranges::all_of(m_titleFacts, leavesWaiting)
         || !std::get<fact::Voted>(m_titleFacts.front()->body).isFirstRefusal)
         return {};
-    return phrase("News", "%1 stays a candidate until a leader or a timer ends that.")
+    return phrase("News", "%1 stays a candidate for now.")
         .arg(name(std::get<fact::Voted>(m_titleFacts.back()->body).candidate));
 }
 
