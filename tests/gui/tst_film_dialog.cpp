@@ -20,6 +20,7 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QWindow>
 
 using namespace flotilla;
 
@@ -123,6 +124,9 @@ private Q_SLOTS:
     {
         wish(0.0002);
         const QString gif = m_folder->filePath(QStringLiteral("b.gif"));
+        const QPoint place = m_dialog->pos() + QPoint(30, 20);
+        m_dialog->windowHandle()->setFramePosition(place); // As a drag of its title does.
+        QTRY_COMPARE(m_dialog->pos(), place);
         exportTo(gif);
         auto *progress = m_window->findChild<QProgressDialog *>(QStringLiteral("errandDialog"));
         QVERIFY(progress);
@@ -142,6 +146,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(gif));
         QVERIFY(bar()->text().isEmpty());
         QVERIFY(m_dialog->isVisible());
+        QTRY_COMPARE(m_dialog->pos(), place);
     }
 
     void returnsAfterAFailure()

@@ -614,6 +614,7 @@ void FileCommands::writeExport(const QString &name, const ExportWriter &write, c
             tellSaved(name, lacks);
         });
     if (dialog) { // It could cover the progress and Cancel.
+        dialog->move(dialog->pos()); // Otherwise show() centres it again.
         dialog->hide();
         connect(m_exportErrands[name], &QFutureWatcherBase::canceled, dialog, &QWidget::show);
     }
