@@ -47,7 +47,9 @@ private Q_SLOTS:
     void aTapIsAClick()
     {
         const QPoint at = on(NodeId{0});
+        const QString style = m_window->styleSheet();
         touch().press(0, at, canvas());
+        QVERIFY(m_window->styleSheet() == style); // Nothing may move away under the finger.
         touch().release(0, at, canvas());
         QTRY_VERIFY(!canvas()->view()->servers.front().up);
         auto *play = m_window->findChild<QToolButton *>(QStringLiteral("playButton"));

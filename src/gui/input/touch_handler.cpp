@@ -91,8 +91,9 @@ bool TouchHandler::eventFilter(QObject *watched, QEvent *event)
 
 void TouchHandler::handleTouchEvent(const QTouchEvent &touch)
 {
-    if (!std::exchange(m_hasSeenTouch, true))
-        Q_EMIT firstTouchDetected();
+    // Larger controls move, so they must wait until Qt has made a click of this touch.
+    if (touch.isEndEvent() && !std::exchange(m_hasSeenTouch, true))
+        QMetaObject::invokeMethod(this, &TouchHandler::firstTouchDetected, Qt::QueuedConnection);
     const auto &points = touch.points();
     if (points.size() != 2 || touch.isEndEvent() || touch.type() == QEvent::TouchCancel
         || !m_pressedWidget) {
