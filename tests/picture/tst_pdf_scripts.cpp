@@ -4,6 +4,7 @@
 #include "sim/run.h"
 
 #include <QFontDatabase>
+#include <QLibraryInfo>
 #include <QPainter>
 #include <QTemporaryDir>
 #include <QTest>
@@ -43,12 +44,16 @@ private Q_SLOTS:
             QVERIFY2(pdf.value_or(QByteArray()).contains(character), character);
     }
 
-    void anEmojiIsOneImage()
+    void anEmojiIsAnImage()
     {
         if (!QFontDatabase::hasFamily(QStringLiteral("Noto Color Emoji")))
             QSKIP(whySkipped("Noto Color Emoji").constData());
-        QCOMPARE(slidesWithTitle(QStringLiteral("Größe · 1")).count("/SMask "),
-                 slidesWithTitle(QStringLiteral("Größe 🎉 🎉")).count("/SMask ") - 1);
+        const qsizetype images = slidesWithTitle(QStringLiteral("Größe 🎉 🎉")).count("/SMask ")
+                                 - slidesWithTitle(QStringLiteral("Größe · 1")).count("/SMask ");
+        QVERIFY(images > 0);
+        // Later versions draw emoji themselves, with a small image for each use.
+        if (QLibraryInfo::version() < QVersionNumber(6, 12))
+            QCOMPARE(images, 1);
     }
 
 private:
