@@ -211,6 +211,7 @@ private Q_SLOTS:
         add("Standort,1,2,3\nNew York,1,1,2\nBern,1,,", "New-York: 1 1 2;Bern: 1",
             "the first line is a server");
         add("Where it runs;1;2\nS1;1;1\nS2;1;", "S1: 1 1;S2: 1", "the first line is a server");
+        add("Old primary;1;2;3\nS2;1;1;1\nS3;1;;", "S2: 1 1 1;S3: 1", "the first line is a server");
         add("Rack 1,1,1\nOslo 2,1,2", "Rack: 1 1 1;Oslo: 2 1 2", "Two readings");
         add("S1: 1 1\nS2: 1\nNew York: 1 1", "S1: 1 1;S2: 1;New-York: 1 1", "“New York”");
         add("S1: 1 1\n\ncluster-b: 1", "S1: 1 1;cluster-b: 1", "“cluster-b”");

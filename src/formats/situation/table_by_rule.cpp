@@ -271,15 +271,14 @@ QList<NamePlaces> placesInCells(const Span &text)
     if (isLikeNames || followsHeading || corner == Heading::Kind::Server
         || indexInCell(top.cells.value(1).text) > 1U)
         return {withoutHeading};
-    if (top.width() > 3)
-        return {withHeading, withoutHeading};
+    // addNames() takes a phrase such as "Old primary" for a remark, but here it may be a server.
     const Span name = nameInLabel(top.label());
-    if (name.text.isEmpty() || withoutHeading.names.isEmpty()
-        || withoutHeading.names.front().at == name.at)
-        return {withoutHeading, withHeading};
-    // addNames() took the corner for a remark, so the line is likelier a heading.
-    withoutHeading.names.prepend(name);
-    return {withHeading, withoutHeading};
+    const bool isPhrase = !name.text.isEmpty() && !withoutHeading.names.isEmpty()
+                          && withoutHeading.names.front().at != name.at;
+    if (isPhrase)
+        withoutHeading.names.prepend(name);
+    return isPhrase || top.width() > 3 ? QList{withHeading, withoutHeading}
+                                       : QList{withoutHeading, withHeading};
 }
 
 /// Lets findTable() read `text` with one rare letter in place of each name, and then puts the names

@@ -102,8 +102,8 @@ def download_slides(window: Window) -> None:
     assert pdf.startswith("%PDF-"), pdf[:20]
     assert pdf.rstrip().endswith("%%EOF"), pdf[-20:]
     assert pdf.count("/Type /Page\n") > 1
-    # Qt looks up all characters when it embeds a font, and warns of scripts that the page's fonts lack.
     assert not browser.run(HAS_WHOLE_FONT)
+    # Qt looks up all characters when it embeds a font, and warns of scripts that the page's fonts lack.
     browser.log = [line for line in browser.log if "OpenType support missing" not in line]
 
 
