@@ -10,6 +10,8 @@
 
 #ifdef Q_OS_UNIX
 #include <csignal>
+#include <poll.h>
+#include <unistd.h>
 #else
 #include <condition_variable>
 #include <mutex>
@@ -39,6 +41,10 @@ public:
         std::signal(SIGTTIN, SIG_IGN);
         m_handler = std::move(handler);
         QObject::connect(&m_notifier, &QSocketNotifier::activated, [this] { readBatch(); });
+        // The notifier would report waiting input only together with the timers that are due.
+        // Virtual time could then pass before a script's first line, if the computer is busy.
+        if (pollfd input{STDIN_FILENO, POLLIN, 0}; poll(&input, 1, 0) > 0)
+            readBatch();
     }
     void readOn() override { m_notifier.setEnabled(!m_hasEnded); }
 
