@@ -4,6 +4,7 @@
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 
+#include <QDir>
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QMessageBox>
@@ -110,7 +111,8 @@ public:
         auto *dialog = window().findChildren<QFileDialog *>().last();
         Q_EMIT dialog->fileSelected(path(name));
         dialog->close();
-        QVERIFY(awaits([&] { return notice("messageBar").contains(name); }) && isReady());
+        const QString shownName = QDir::toNativeSeparators(name);
+        QVERIFY(awaits([&] { return notice("messageBar").contains(shownName); }) && isReady());
     }
     void open(const QString &name)
     {
