@@ -155,7 +155,7 @@ private Q_SLOTS:
                 if (!again || !hasLogs(again->situation, table))
                     misread << text + textOf(reading->situation);
             }
-            for (const QByteArray &bytes : savedAgain(table, text) << text.toUtf8()) {
+            for (const QByteArray &bytes : savedAgain(table, text) + QList{text.toUtf8()}) {
                 const QString saved = *decodeText({}, bytes);
                 if (const auto other = readSituation(saved);
                     other && other->doubts.isEmpty() && !hasLogs(other->situation, table))
